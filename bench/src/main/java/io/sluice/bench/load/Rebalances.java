@@ -1,11 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.bench.load;
 
-import io.sluice.bench.measure.Figures;
 import io.sluice.bench.measure.Options;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -24,18 +22,15 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
  * <p>Options: {@code bootstrap topic label [seconds session rate]}.
  */
 public final class Rebalances {
-    private static final int PARTITIONS = 12;
     private static final int RECORD_BYTES = 100;
 
     private final Options options;
     private final List<Reader> readers = new ArrayList<>();
-    private final Reader[] owners = new Reader[PARTITIONS];
-    private final long[] lastReadNs = new long[PARTITIONS];
-    private final long[] longestGapNs = new long[PARTITIONS];
-    private final int[] revocations = new int[PARTITIONS];
+    private final Pauses pauses;
 
     private Rebalances(Options options) {
         this.options = options;
+        pauses = new Pauses(options.text("label"));
     }
 
     public static void main(String[] args) throws InterruptedException {
@@ -49,7 +44,7 @@ public final class Rebalances {
         PacedSender sender = new PacedSender(
                 options.text("bootstrap"),
                 options.text("topic"),
-                PARTITIONS,
+                Pauses.PARTITIONS,
                 rate * (5 * seconds + session),
                 rate,
                 RECORD_BYTES,
@@ -57,60 +52,9 @@ public final class Rebalances {
         startDaemon(sender::run);
         IntStream.range(0, 3).forEach(i -> addReader());
         TimeUnit.SECONDS.sleep(seconds);
-        phase("steady", seconds, () -> {});
-        phase("join", seconds, this::addReader);
-        phase("kill", session + seconds, () -> readers.get(0).running = false);
-    }
-
-    private void phase(String name, int seconds, Runnable change) throws InterruptedException {
-        Reader[] before = reset();
-        change.run();
-        TimeUnit.SECONDS.sleep(seconds);
-        report(name, before);
-    }
-
-    private synchronized Reader[] reset() {
-        Arrays.fill(longestGapNs, 0);
-        Arrays.fill(revocations, 0);
-        return owners.clone();
-    }
-
-    private synchronized void report(String phase, Reader[] before) {
-        int[] kept = IntStream.range(0, PARTITIONS)
-                .filter(p -> owners[p] == before[p])
-                .toArray();
-        int[] moved = IntStream.range(0, PARTITIONS)
-                .filter(p -> owners[p] != before[p])
-                .toArray();
-        new Figures(options.text("label"), "rebalance-" + phase)
-                .with("kept", kept.length)
-                .with(
-                        "kept_revocations",
-                        IntStream.of(kept).map(p -> revocations[p]).sum())
-                .with("kept_gap_ms", longestGapMs(kept))
-                .with("moved", moved.length)
-                .with("moved_gap_ms", longestGapMs(moved))
-                .print();
-    }
-
-    /** Includes a gap that has not ended. */
-    private double longestGapMs(int[] partitions) {
-        return IntStream.of(partitions)
-                        .mapToLong(p -> Math.max(longestGapNs[p], System.nanoTime() - lastReadNs[p]))
-                        .max()
-                        .orElse(0)
-                / 1e6;
-    }
-
-    private synchronized void read(Reader reader, int partition) {
-        long now = System.nanoTime();
-        longestGapNs[partition] = Math.max(longestGapNs[partition], now - lastReadNs[partition]);
-        lastReadNs[partition] = now;
-        owners[partition] = reader;
-    }
-
-    private synchronized void revoked(TopicPartition partition) {
-        revocations[partition.partition()]++;
+        pauses.phase("rebalance-steady", seconds, () -> {});
+        pauses.phase("rebalance-join", seconds, this::addReader);
+        pauses.phase("rebalance-kill", session + seconds, () -> readers.get(0).running = false);
     }
 
     private void addReader() {
@@ -119,7 +63,7 @@ public final class Rebalances {
         startDaemon(reader::run);
     }
 
-    private static void startDaemon(Runnable task) {
+    static void startDaemon(Runnable task) {
         Thread thread = new Thread(task);
         thread.setDaemon(true);
         thread.start();
@@ -145,7 +89,7 @@ public final class Rebalances {
             while (running) {
                 consumer.poll(Duration.ofMillis(100))
                         .partitions()
-                        .forEach(partition -> read(this, partition.partition()));
+                        .forEach(partition -> pauses.read(this, partition.partition()));
             }
             // A static member keeps its partitions until its session expires, like one that was killed.
             consumer.close();
@@ -153,7 +97,7 @@ public final class Rebalances {
 
         @Override
         public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
-            partitions.forEach(Rebalances.this::revoked);
+            partitions.forEach(partition -> pauses.revoked(partition.partition()));
         }
 
         @Override
