@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Runs the JMH benchmarks of the storage engine; arguments are JMH's (a regular expression of names, -p codec=LZ4, -prof gc ...).
-#   bench/jmh.sh                 all of them, about five minutes
+# Runs the JMH benchmarks of storage, ACLs and the task assignor; arguments are JMH's (a regular expression of names, -p codec=LZ4, -prof gc ...).
+#   bench/jmh.sh                 all of them, about six minutes
 #   bench/jmh.sh AppendBenchmark
 set -euo pipefail
 case " $* " in *" --help "*) exec sed -n '1d; /SPDX/d; /^#/!q; s/^# \{0,1\}//p' "$0" ;; esac
