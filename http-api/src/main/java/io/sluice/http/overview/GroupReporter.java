@@ -27,6 +27,7 @@ import io.sluice.http.overview.NodeReport.Reading;
 import io.sluice.log.ErrorCode;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,10 +46,22 @@ final class GroupReporter {
 
     private static final int QUEUE_TIMEOUT_MS = 2_000;
 
+    /** A group may be deleted during a report. */
+    private static final Set<ErrorCode> HARMLESS = Set.of(ErrorCode.NONE, ErrorCode.GROUP_ID_NOT_FOUND);
+
     record Found(List<Group> groups, boolean isComplete) {}
 
     /** @param known what can be told without the ends of the logs. Changed in place */
-    private record Draft(Described group, List<Position> positions, Map<String, Reading> known, Set<String> writes) {
+    private record Draft(
+            Described group,
+            List<Position> positions,
+            Map<String, Reading> known,
+            Set<String> writes,
+            Set<ErrorCode> errors) {
+        boolean isComplete() {
+            return HARMLESS.containsAll(errors);
+        }
+
         synchronized void add(PartitionKey partition, long offset, Reading reading) {
             known.merge(partition.topic(), reading, Reading::plus);
             if (offset >= 0) {
@@ -72,10 +85,15 @@ final class GroupReporter {
         CompletableFuture<Listed> listed = new CompletableFuture<>();
         node.groups().list(Set.of(), Set.of(), listed::complete);
         return listed.thenComposeAsync(
-                all -> drafts(all.groups())
-                        .thenComposeAsync(this::withLags, blocking)
-                        .thenApply(groups -> new Found(groups, all.error() == ErrorCode.NONE)),
-                blocking);
+                all -> drafts(all.groups()).thenComposeAsync(drafts -> found(all, drafts), blocking), blocking);
+    }
+
+    private CompletableFuture<Found> found(Listed listed, List<Draft> drafts) {
+        boolean isComplete = listed.error() == ErrorCode.NONE && drafts.stream().allMatch(Draft::isComplete);
+        List<Draft> described = drafts.stream()
+                .filter(draft -> draft.group().error() == ErrorCode.NONE)
+                .toList();
+        return withLags(described).thenApply(groups -> new Found(groups, isComplete));
     }
 
     private CompletableFuture<List<Draft>> drafts(List<ListedGroup> groups) {
@@ -89,15 +107,13 @@ final class GroupReporter {
                             blocking)
                     .thenAccept(drafts::addAll);
         }
-        // A group that was deleted meanwhile answers with an error.
-        return done.thenApply(all -> drafts.stream()
-                .filter(draft -> draft.group().error() == ErrorCode.NONE)
-                .toList());
+        return done.thenApply(all -> drafts);
     }
 
     private CompletableFuture<Draft> draft(ListedGroup listed) {
         return ask(new GroupRequest.Describe(listed.groupId())).thenCompose(group -> {
-            Draft draft = new Draft(group, new ArrayList<>(), new TreeMap<>(), new TreeSet<>());
+            Draft draft =
+                    new Draft(group, new ArrayList<>(), new TreeMap<>(), new TreeSet<>(), EnumSet.of(group.error()));
             CompletableFuture<?> filled =
                     switch (group.type()) {
                         case CLASSIC, CONSUMER -> addOffsets(draft);
@@ -109,7 +125,7 @@ final class GroupReporter {
     }
 
     private CompletableFuture<?> addOffsets(Draft draft) {
-        return ask(new FetchOffsets(draft.group().groupId(), null))
+        return ask(draft, new FetchOffsets(draft.group().groupId(), null))
                 .thenAccept(fetched -> fetched.offsets().forEach((partition, committed) -> {
                     long offset = Math.max(0, committed.offset());
                     draft.add(partition, offset, new Reading(0, 1, 0, offset, 0, 0, 0));
@@ -119,7 +135,7 @@ final class GroupReporter {
     /** A streams group that is not ready has no tasks and maybe no offsets, but people look for it at its topics. */
     private CompletableFuture<?> addTopology(Draft draft) {
         Predicate<String> exists = topic -> node.metadata().topic(topic).isPresent();
-        return ask(new DescribeStreamsGroup(draft.group().groupId()))
+        return ask(draft, new DescribeStreamsGroup(draft.group().groupId()))
                 .thenAcceptAsync(
                         described -> {
                             if (described.error() == ErrorCode.NONE) {
@@ -140,7 +156,7 @@ final class GroupReporter {
     /** A share group commits no offsets, so each of its share-partitions is asked. */
     private CompletableFuture<?> addQueue(Draft draft) {
         String name = draft.group().groupId();
-        return ask(new DescribeEpochGroup(name, GroupType.SHARE)).thenCompose(described -> {
+        return ask(draft, new DescribeEpochGroup(name, GroupType.SHARE)).thenCompose(described -> {
             List<CompletableFuture<Void>> answers = new ArrayList<>();
             described.initialized().forEach((id, partition) -> node.metadata()
                     .topic(id)
@@ -172,6 +188,13 @@ final class GroupReporter {
                 .copy()
                 .completeOnTimeout(
                         request.failed(ErrorCode.REQUEST_TIMED_OUT, null), QUEUE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private <R extends GroupResponse> CompletableFuture<R> ask(Draft draft, GroupRequest<R> request) {
+        return ask(request).thenApply(response -> {
+            draft.errors().add(response.error());
+            return response;
+        });
     }
 
     private <R extends GroupResponse> CompletableFuture<R> ask(GroupRequest<R> request) {

@@ -10,7 +10,7 @@ import java.util.UUID;
  * What only one node knows: the partitions that it leads, the groups that it coordinates, and its disk. Nodes send it to
  * each other as JSON, so members may be added but not renamed.
  *
- * @param hasAllGroups false while a coordinator is loading
+ * @param hasAllGroups false while a coordinator is loading, or if it failed to describe a group
  * @param diskFree in bytes; -1 if it is unknown
  */
 record NodeReport(int node, Map<UUID, Topic> topics, List<Group> groups, boolean hasAllGroups, long diskFree) {
