@@ -42,8 +42,9 @@ public final class CheckpointAdmin extends ForwardingAdmin {
     }
 
     /**
-     * Calls every group empty. MirrorMaker then reads a group's offsets in this cluster and never lowers them, whereas
-     * it overwrites those of a group that it can't describe. The broker refuses its commits to a group with members.
+     * Calls every group empty. MirrorMaker reads the offsets of an empty group in this cluster, and commits only higher
+     * ones. For any other group, also a running one or one that it can't describe, it commits all offsets without
+     * comparing. So this only removes commits. Either way, the broker refuses those to a group with members.
      */
     @Override
     public DescribeConsumerGroupsResult describeConsumerGroups(
