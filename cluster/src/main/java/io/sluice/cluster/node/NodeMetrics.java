@@ -62,7 +62,7 @@ final class NodeMetrics {
                 "group.relay.waiting", "requests from this node waiting for group coordinators", groups.waiting::get);
         published.counter(
                 "group.relay.refused",
-                "requests not forwarded because too many were waiting (sluice.group.relay.requests.max)",
+                "requests (sluice.group.relay.requests.max) and large responses not forwarded because too many were waiting",
                 groups.refused);
         published.counter(
                 "group.relay.too.large",

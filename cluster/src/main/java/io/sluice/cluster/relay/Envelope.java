@@ -55,7 +55,7 @@ public sealed interface Envelope extends RelayInbox.Command, SluiceSerializable 
         }
     }
 
-    /** A part of a response that has {@code total} bytes. */
+    /** A part of a response that has {@code total} bytes. The receiver confirms the last one with a {@link Cancel}. */
     record Chunk(int from, long id, int position, int total, byte[] bytes) implements Envelope {}
 
     record Bundle(List<Single> parts) implements Envelope {

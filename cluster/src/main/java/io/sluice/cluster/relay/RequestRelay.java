@@ -194,15 +194,19 @@ public final class RequestRelay<Q, R> {
             response.complete(value);
         }
 
-        /** After a lost chunk the call times out, as it does after a lost response. */
+        /** Chunks arrive in order, so a gap is a loss. Abandoning the call lets the other node send further chunks. */
         void add(Envelope.Chunk chunk) {
             if (chunks == null) {
                 chunks = new ByteArrayOutputStream();
             }
-            if (chunk.position() == chunks.size()) {
-                chunks.writeBytes(chunk.bytes());
+            if (chunk.position() != chunks.size()) {
+                abandon();
+                fail(ErrorCode.REQUEST_TIMED_OUT);
+                return;
             }
+            chunks.writeBytes(chunk.bytes());
             if (chunks.size() == chunk.total()) {
+                abandon();
                 answered(Result.of(chunks.toByteArray()));
             }
         }

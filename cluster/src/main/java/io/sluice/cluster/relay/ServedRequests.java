@@ -3,12 +3,20 @@ package io.sluice.cluster.relay;
 
 import io.sluice.cluster.relay.RemoteCalls.Result;
 import io.sluice.log.ErrorCode;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
 /** The requests of other nodes that the service on this node is working on. Thread-safe. */
 final class ServedRequests<Q, R> {
+    /** Remoting queues 3,072 messages for a node and drops the rest, so large responses must leave room for others. */
+    private static final int MAX_CHUNKS_IN_FLIGHT = 256;
+
+    /** A confirmation can be lost, or its node can die. */
+    private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(30);
+
     private record Key(int broker, long id) {}
 
     private record Served<Q, R>(Q request, Consumer<R> reply) {}
@@ -16,6 +24,8 @@ final class ServedRequests<Q, R> {
     private final RelayedService<Q, R> service;
     private final RelayLink link;
     private final Map<Key, Served<Q, R>> served = new ConcurrentHashMap<>();
+    private final Map<Key, Integer> chunksInFlight = new ConcurrentHashMap<>();
+    private final Semaphore freeChunks = new Semaphore(MAX_CHUNKS_IN_FLIGHT);
 
     ServedRequests(RelayedService<Q, R> service, RelayLink link) {
         this.service = service;
@@ -37,7 +47,29 @@ final class ServedRequests<Q, R> {
 
     private void respond(Key key, Q request, R response) {
         if (served.remove(key) != null) {
-            link.respond(key.broker(), key.id(), encode(request, response, service.maxResponseChunks()));
+            byte[] bytes = encode(request, response, service.maxResponseChunks());
+            int chunks = 1 + (bytes.length - 1) / link.limits.messageBytes();
+            if (chunks > 1 && !reserve(key, chunks)) {
+                link.meters.refused.increment();
+                bytes = service.encodeResponse(request, service.failed(request, ErrorCode.COORDINATOR_NOT_AVAILABLE));
+            }
+            link.respond(key.broker(), key.id(), bytes);
+        }
+    }
+
+    private boolean reserve(Key key, int chunks) {
+        if (!freeChunks.tryAcquire(chunks)) {
+            return false;
+        }
+        chunksInFlight.put(key, chunks);
+        link.system.scheduler().scheduleOnce(CONFIRMATION_TIMEOUT, () -> release(key), link.system.executionContext());
+        return true;
+    }
+
+    private void release(Key key) {
+        Integer chunks = chunksInFlight.remove(key);
+        if (chunks != null) {
+            freeChunks.release(chunks);
         }
     }
 
@@ -60,7 +92,9 @@ final class ServedRequests<Q, R> {
     }
 
     void cancel(Envelope.Cancel cancel) {
-        abandon(new Key(cancel.from(), cancel.id()));
+        Key key = new Key(cancel.from(), cancel.id());
+        abandon(key);
+        release(key);
     }
 
     void brokerGone(int broker) {

@@ -4,6 +4,10 @@ package io.sluice.cluster.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import akka.actor.typed.ActorRefResolver;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.Behaviors;
 import io.sluice.cluster.membership.Leaderships;
 import io.sluice.cluster.membership.Peers;
 import io.sluice.cluster.membership.RelayMeters;
@@ -26,6 +30,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two nodes with a service that echoes. Node 1 asks, and sends its bundles when the test says so. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
@@ -39,6 +45,12 @@ class RequestRelayTest {
     /** The calls on node 1's broker link, for the test to answer. */
     private static final BlockingQueue<CompletableFuture<Result>> CALLS = new LinkedBlockingQueue<>();
 
+    /** What {@link #chunking} has sent to node 2, whose relay the test plays. */
+    private static final BlockingQueue<Envelope> SENT = new LinkedBlockingQueue<>();
+
+    private static final int CHUNK_BYTES = 100;
+
+    private static RequestRelay<String, String> chunking;
     private static volatile boolean linked;
     private static TestCluster cluster;
     private static RequestRelay<String, String> relay;
@@ -54,6 +66,11 @@ class RequestRelayTest {
         @Override
         public void abandon(String request, Consumer<String> reply) {
             ABANDONED_AT.add(broker);
+        }
+
+        @Override
+        public int maxResponseChunks() {
+            return 64;
         }
 
         @Override
@@ -90,14 +107,28 @@ class RequestRelayTest {
     @BeforeAll
     static void start() {
         cluster = TestCluster.start(2, List.of(1));
-        relayAt(2, Runnable::run);
-        relay = relayAt(1, FLUSHES::add);
+        relayAt(peersOf(2), Runnable::run);
+        Peers peers = peersOf(1);
+        relay = relayAt(peers, FLUSHES::add);
+        var limits = new RelayLimits(1_000, CHUNK_BYTES, "the limit");
+        chunking = new RequestRelay<>(
+                new Echo(1), new RelayLink(cluster.system(1), "chunk", peers, limits, METERS, Optional.empty()));
+        Behavior<Envelope> recorder = Behaviors.receiveMessage(envelope -> {
+            SENT.add(envelope);
+            return Behaviors.same();
+        });
+        cluster.system(2).systemActorOf(recorder, "chunk-relay", Props.empty());
     }
 
-    private static RequestRelay<String, String> relayAt(int id, Executor flusher) {
+    private static Peers peersOf(int id) {
         Peers peers = new Peers(id);
         ReplicaRouter.start(cluster.system(id), peers, new Leaderships(), (from, key, message) -> {});
         await().until(() -> !peers.brokers().isEmpty());
+        return peers;
+    }
+
+    private static RequestRelay<String, String> relayAt(Peers peers, Executor flusher) {
+        int id = peers.self();
         return new RequestRelay<>(
                 new Echo(id),
                 new RelayLink(
@@ -188,6 +219,60 @@ class RequestRelayTest {
         assertThat(response).isEqualTo("REQUEST_TIMED_OUT");
         assertThat(CALLS.take()).isCancelled();
         assertThat(FLUSHES).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "abc, 600000, abc",
+        "bc, 600000, REQUEST_TIMED_OUT",
+        "ac, 600000, REQUEST_TIMED_OUT",
+        "acb, 600000, REQUEST_TIMED_OUT",
+        "ab, 200, REQUEST_TIMED_OUT"
+    })
+    void aResponseInChunksIsWholeOrAnErrorAndIsThenForgotten(String arriving, int timeoutMs, String expected)
+            throws Exception {
+        CompletableFuture<String> response = chunking.ask(2, "letters", timeoutMs);
+        long id = ((Envelope.Question) SENT.take()).id();
+
+        arriving.chars()
+                .forEach(letter -> deliver(new Envelope.Chunk(2, id, letter - 'a', 3, new byte[] {(byte) letter})));
+
+        assertThat(response.get()).isEqualTo(expected);
+        assertThat(SENT.take()).isEqualTo(new Envelope.Cancel(1, id));
+    }
+
+    @Test
+    void largeResponsesAreRefusedWhileTooManyChunksAreUnconfirmed() throws Exception {
+        // Given four responses of 64 chunks each
+        byte[] large = new byte[64 * CHUNK_BYTES - "1:".length()];
+        for (int id = 0; id < 4; id++) {
+            deliver(new Envelope.Question(2, id, large));
+            takeChunks(64);
+        }
+
+        // When
+        deliver(new Envelope.Question(2, 4, large));
+        deliver(new Envelope.Question(2, 5, new byte[] {'a'}));
+        deliver(new Envelope.Cancel(2, 0));
+        deliver(new Envelope.Question(2, 6, large));
+
+        // Then
+        assertThat(((Envelope.Answer) SENT.take()).bytes()).asString().isEqualTo("COORDINATOR_NOT_AVAILABLE");
+        assertThat(((Envelope.Answer) SENT.take()).bytes()).asString().isEqualTo("1:a");
+        takeChunks(64);
+        assertThat(METERS.refused.sum()).isEqualTo(1);
+    }
+
+    private static void takeChunks(int count) throws InterruptedException {
+        for (int i = 0; i < count; i++) {
+            assertThat(SENT.take()).isInstanceOf(Envelope.Chunk.class);
+        }
+    }
+
+    private static void deliver(Envelope envelope) {
+        ActorRefResolver.get(cluster.system(2))
+                .resolveActorRef(cluster.system(1).address() + "/system/chunk-relay")
+                .tell(envelope);
     }
 
     @Test

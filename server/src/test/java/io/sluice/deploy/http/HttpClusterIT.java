@@ -12,6 +12,7 @@ import io.sluice.actors.subscription.SubscriptionRequest;
 import io.sluice.deploy.testing.Appended;
 import io.sluice.deploy.testing.SluiceBroker;
 import io.sluice.http.record.NewRecord;
+import io.sluice.testing.node.StreamsMembers;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -62,6 +63,7 @@ class HttpClusterIT {
         BROKERS.addAll(ThreeBrokers.start(data, (builder, index) -> {
             builder.config("sluice.group.lag.interval.ms", "200");
             builder.config("sluice.tier.store", data.resolve("store").toString());
+            StreamsMembers.SETTINGS.forEach(builder::config);
             if (index == 1) {
                 builder.config("num.partitions", "7");
             }
@@ -457,6 +459,28 @@ class HttpClusterIT {
                         .as("whoever leads the partitions: %s", group)
                         .containsOnly("0");
             }
+        }
+    }
+
+    @Test
+    void anyNodeDescribesAStreamsGroupThatExceedsAFrame() throws Exception {
+        // Given
+        try (var group = new LargeStreamsGroup(REST, BROKERS)) {
+            // When
+            List<JsonNode> descriptions = new ArrayList<>();
+            for (SluiceBroker broker : BROKERS) {
+                descriptions.add(REST.get(broker, group.path()));
+            }
+
+            // Then
+            JsonNode first = descriptions.get(0);
+            assertThat(first.path("members").size()).isEqualTo(200);
+            assertThat(first.findValues("activeTasks").stream()
+                            .flatMap(JsonNode::valueStream)
+                            .mapToInt(JsonNode::size)
+                            .sum())
+                    .isEqualTo(10_000);
+            assertThat(descriptions.stream().distinct().count()).isOne();
         }
     }
 
