@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.actors.group.core.epoch.StreamsSimulation.Mistake;
+import io.sluice.testing.Seed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,9 +14,9 @@ class StreamsSimulationTest {
     private static final int SEEDS = Integer.getInteger("sluice.simulation.seeds", 60);
 
     /** Returns how many targets came from the background. */
-    private static int run(int seeds, int extraTasks, Mistake mistake) {
+    private static int run(long first, int seeds, int extraTasks, Mistake mistake) {
         int backgroundResults = 0;
-        for (int seed = 0; seed < seeds; seed++) {
+        for (long seed = first; seed < first + seeds; seed++) {
             StreamsSimulation simulation = new StreamsSimulation(seed, extraTasks, mistake);
             try {
                 simulation.run();
@@ -29,12 +30,12 @@ class StreamsSimulationTest {
 
     @Test
     void smallGroupKeepsItsInvariants() {
-        run(SEEDS, 0, Mistake.NONE);
+        run(Seed.get(), SEEDS, 0, Mistake.NONE);
     }
 
     @Test
     void groupThatIsAssignedInTheBackgroundKeepsItsInvariants() {
-        assertThat(run(1 + SEEDS / 10, 1_000, Mistake.NONE)).isPositive();
+        assertThat(run(Seed.get(), 1 + SEEDS / 10, 1_000, Mistake.NONE)).isPositive();
     }
 
     @ParameterizedTest
@@ -44,6 +45,7 @@ class StreamsSimulationTest {
         "ACCEPTING_STALE_COMMITS_OF_STANDBYS,a former owner's"
     })
     void plantedMistakeIsFound(Mistake mistake, String violation) {
-        assertThatThrownBy(() -> run(200, 0, mistake)).hasMessageFindingMatch(violation);
+        // These seeds are fixed, because others might miss a mistake by chance.
+        assertThatThrownBy(() -> run(0, 200, 0, mistake)).hasMessageFindingMatch(violation);
     }
 }
