@@ -83,7 +83,7 @@ public final class GroupMetrics implements CoordinatorKind.Meters {
         return memoryBytes;
     }
 
-    /** Members and offsets refused because the groups take all the memory that they may ({@code sluice.group.memory.max.bytes}). */
+    /** Members, offsets and new tasks refused because the groups take all the memory that they may ({@code sluice.group.memory.max.bytes}). */
     public LongAdder refusedForMemory() {
         return refusedForMemory;
     }

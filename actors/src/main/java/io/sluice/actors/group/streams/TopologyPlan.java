@@ -75,9 +75,24 @@ public final class TopologyPlan {
         }
     }
 
+    private TopologyPlan(TopologyPlan ready, Status reason) {
+        readers.putAll(ready.readers);
+        existing.putAll(ready.existing);
+        status = reason;
+        topology = ready.topology;
+        tooManyTasks = false;
+        missingTopics = List.of();
+        hash = hashOfTopics();
+    }
+
     /** Plans a topology that has passed {@link TopologyCheck}. The cost does not depend on the numbers of partitions. */
     public static TopologyPlan of(Topology topology, ClusterView cluster, int maxTasks) {
         return new TopologyPlan(topology, cluster, maxTasks);
+    }
+
+    /** Turns a plan that is ready into one that is not. */
+    public TopologyPlan withoutTasks(Status reason) {
+        return new TopologyPlan(this, reason);
     }
 
     /** Why there are no tasks. */
@@ -99,7 +114,7 @@ public final class TopologyPlan {
         return missingTopics;
     }
 
-    /** The topology with the planned counts if the plan is ready, and otherwise as it was given. */
+    /** The topology with the planned counts if all topics are in order, and otherwise as it was given. */
     public Topology topology() {
         return topology;
     }

@@ -42,6 +42,10 @@ public record EpochContext(
         return TopologyPlan.of(topology, cluster(), settings().maxTasks());
     }
 
+    boolean hasRoomFor(long bytes) {
+        return metrics.memoryBytes().sum() + bytes <= groupSettings.maxMemoryBytes();
+    }
+
     void requireMemory() {
         if (metrics.memoryBytes().sum() >= groupSettings.maxMemoryBytes()) {
             metrics.refusedForMemory().increment();

@@ -73,8 +73,7 @@ final class StreamsChecks {
         }
         context.requireMemory();
         long more = Sizes.of(topology) + Sizes.of(plan) - (group == null ? 0 : Sizes.of(group.streams.topology()));
-        if (context.metrics().memoryBytes().sum() + more
-                > context.groupSettings().maxMemoryBytes()) {
+        if (!context.hasRoomFor(more)) {
             throw context.overLimit(
                     ErrorCode.STREAMS_INVALID_TOPOLOGY,
                     "The topology needs more memory than the groups of this broker have left (sluice.group.memory.max.bytes).");

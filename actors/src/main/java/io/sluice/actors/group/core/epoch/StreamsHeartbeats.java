@@ -128,7 +128,9 @@ final class StreamsHeartbeats {
                 : !profile.streams().equals(member.profile.streams())
                         || !Objects.equals(profile.rackId(), member.profile.rackId());
         group.setProfile(member, profile);
-        if (changed || group.streams.standbys != group.streams.settings().standbys()) {
+        if (changed
+                || group.streams.refusedTasksFit()
+                || group.streams.standbys != group.streams.settings().standbys()) {
             targets.raiseEpoch(group, nowMs);
         }
     }

@@ -23,6 +23,11 @@ import java.util.UUID;
 final class StreamsState {
     private static final Topology MISSING = new Topology(0, List.of());
 
+    /** With this code the client waits, so the application continues when there is room. */
+    private static final Status NO_MEMORY = new Status(
+            Status.Code.ASSIGNMENT_DELAYED,
+            "The tasks need more memory than the groups of this broker have left. Delete unused groups, or raise sluice.group.memory.max.bytes.");
+
     /** The member that has asked the application to stop; null if none has. */
     String shutdownBy;
 
@@ -39,6 +44,7 @@ final class StreamsState {
     private Map<UUID, String> names = Map.of();
     private TopologyPlan plan;
     private long planOffset;
+    private long refusedBytes;
     private StreamsSettings settings;
     private long settingsOffset;
     private Endpoints endpoints;
@@ -88,20 +94,34 @@ final class StreamsState {
         if (group.isEmpty()) {
             // If the epoch of an empty group followed its topics, each change would postpone the expiry of its offsets.
             setPlan(null);
+            refusedBytes = 0;
             shutdownBy = null;
             endDelay();
             return 0;
         }
         long offset = context.cluster().offset();
-        if (plan == null || offset != planOffset) {
-            setPlan(context.plan(topology));
+        standbys = settings().standbys();
+        if (plan == null || offset != planOffset || refusedTasksFit()) {
+            setPlan(withinMemory(context.plan(topology)));
             planOffset = offset;
         }
         if (awaitsMetadata && coversTargets()) {
             endDelay();
         }
-        standbys = settings().standbys();
         return plan.hash() + standbys;
+    }
+
+    boolean refusedTasksFit() {
+        return refusedBytes > 0 && context.hasRoomFor(refusedBytes);
+    }
+
+    /** The number of active tasks in the members' targets. */
+    long targetedTasks() {
+        return group.members().stream()
+                .mapToLong(member -> member.target
+                        .filter((role, partition) -> TaskTopics.isActive(role))
+                        .size())
+                .sum();
     }
 
     /** The topology with the numbers of partitions that it has, or would have if a member joined. */
@@ -199,6 +219,28 @@ final class StreamsState {
     private boolean isPlanned(UUID taskTopic, int partition) {
         Topic topic = group.topics.get(taskTopic);
         return topic != null && partition < topic.partitions();
+    }
+
+    private TopologyPlan withinMemory(TopologyPlan next) {
+        long more = Sizes.of(next) - Sizes.of(plan);
+        if (more <= 0 || context.hasRoomFor(more) || wasAdmitted(next)) {
+            refusedBytes = 0;
+            return next;
+        }
+        if (refusedBytes == 0) {
+            context.metrics().refusedForMemory().increment();
+        }
+        refusedBytes = Sizes.of(next);
+        return next.withoutTasks(NO_MEMORY);
+    }
+
+    /** After a failover, only the stored epoch and targets show which tasks the group already had. */
+    private boolean wasAdmitted(TopologyPlan next) {
+        long tasks = next.taskTopics().values().stream()
+                .filter(topic -> TaskTopics.isActive(topic.id()))
+                .mapToLong(Topic::partitions)
+                .sum();
+        return next.hash() + standbys == group.topicsHash() || tasks <= targetedTasks();
     }
 
     private void setPlan(TopologyPlan next) {

@@ -33,8 +33,10 @@ import org.slf4j.LoggerFactory;
  * changes that arrive meanwhile share the next computation.
  */
 final class Targets {
-    /** As in Kafka, where epoch 1 stands for the empty assignment of a new group. */
-    private static final int FIRST_EPOCH = 2;
+    /** As in Kafka, this epoch stands for the empty assignment of a new group. */
+    static final int EMPTY_EPOCH = 1;
+
+    private static final int FIRST_EPOCH = EMPTY_EPOCH + 1;
 
     /** The work of a computation is the number of its members, subscriptions and partitions. */
     private static final int INLINE_WORK_MAX = 1_000;
@@ -79,7 +81,7 @@ final class Targets {
     /** Lets the members that start together share the first target of an empty streams group. */
     void delayFirst(EpochGroup group, long nowMs) {
         if (group.targetEpoch() == 0) {
-            group.setTargetEpoch(new TargetEpoch(FIRST_EPOCH - 1, nowMs));
+            group.setTargetEpoch(new TargetEpoch(EMPTY_EPOCH, nowMs));
         }
         int delayMs = group.streams.settings().initialDelayMs();
         if (delayMs > 0) {
@@ -89,7 +91,10 @@ final class Targets {
 
     /** A streams group that was just loaded keeps its tasks for a while if their topics seem to be gone: this node's metadata may lag. */
     void awaitMetadata(EpochGroup group, long nowMs) {
-        if (lookUpTopics(group) != group.topicsHash() && !group.streams.coversTargets()) {
+        // A group without tasks is planned after all are loaded, so it cannot take the memory of those that run.
+        if (group.streams.targetedTasks() > 0
+                && lookUpTopics(group) != group.topicsHash()
+                && !group.streams.coversTargets()) {
             group.streams.awaitsMetadata = true;
             group.streams.delay(
                     nowMs + group.timing().sessionTimeoutMs() / METADATA_WAITS_PER_SESSION,

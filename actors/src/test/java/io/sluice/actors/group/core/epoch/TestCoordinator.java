@@ -69,6 +69,7 @@ final class TestCoordinator implements ClusterView, ShareStates {
     private final Map<String, Topic> topics = new TreeMap<>();
     private Queue<Deadlines.LongAction> resumed;
     private long offset;
+    private long bytesElsewhere;
     private int ids;
 
     TestCoordinator() {
@@ -103,6 +104,12 @@ final class TestCoordinator implements ClusterView, ShareStates {
     void configure(StreamsSettings next) {
         offset++;
         streams = next;
+    }
+
+    /** Sets the memory that the node's other shards use. */
+    void useMemoryElsewhere(long bytes) {
+        metrics.memoryBytes().add(bytes - bytesElsewhere);
+        bytesElsewhere = bytes;
     }
 
     Assigned send(Beat beat) {
@@ -198,7 +205,7 @@ final class TestCoordinator implements ClusterView, ShareStates {
     void failOver() {
         shard.dispose(ErrorCode.NOT_COORDINATOR);
         shard.drain().answers().forEach(answer -> answer.fail(ErrorCode.NOT_COORDINATOR));
-        assertThat(metrics.memoryBytes().sum()).isZero();
+        assertThat(metrics.memoryBytes().sum()).isEqualTo(bytesElsewhere);
         assertThat(GroupState.values()).allMatch(state -> metrics.groups(state) == 0);
         load();
     }
