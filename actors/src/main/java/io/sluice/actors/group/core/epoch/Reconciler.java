@@ -63,7 +63,7 @@ final class Reconciler {
         }
         PartitionSet awaited = ownedByOthers(group, member, wanted);
         PartitionSet assigned = wanted.minus(awaited).plus(RoleChanges.standbysOf(group, awaited, toPromote));
-        epoch = group.targetEpoch();
+        epoch = awaitsFirstTarget(group, member) ? Targets.EMPTY_EPOCH : group.targetEpoch();
         return new Current(
                 epoch,
                 previous(now, epoch, knownEpoch),
@@ -89,6 +89,15 @@ final class Reconciler {
                 .put(partition, before.since(topicId, partition, epoch)));
         since.replaceAll((topicId, epochs) -> Map.copyOf(epochs));
         return Map.copyOf(since);
+    }
+
+    /** A consumer that rejoins may have owned partitions in the epoch of the present target. With that epoch, its late commits would be accepted. */
+    private static boolean awaitsFirstTarget(EpochGroup group, EpochMember member) {
+        return group.type == GroupType.CONSUMER
+                && !member.isClassic()
+                && member.epoch() <= Targets.EMPTY_EPOCH
+                && member.target.isEmpty()
+                && group.targetEpoch() < group.epoch();
     }
 
     /** The target may be older than the subscription. */

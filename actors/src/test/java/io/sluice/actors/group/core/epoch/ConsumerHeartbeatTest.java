@@ -320,4 +320,22 @@ class ConsumerHeartbeatTest {
                 .as("b still owns all")
                 .isEqualTo(PartitionSet.EMPTY);
     }
+
+    @Test
+    void memberThatRejoinsALargeGroupCannotCommitWithItsOldEpoch() {
+        coordinator.resize("t", 2_000);
+        int old = coordinator.send(join("a")).memberEpoch();
+        int other = coordinator.send(join("b")).memberEpoch();
+        old = coordinator.send(beat("a", old).owning(PartitionSet.EMPTY)).memberEpoch();
+        coordinator.send(beat("a", -1));
+
+        int current = coordinator.send(join("a").topics("u")).memberEpoch();
+        current = coordinator.send(beat("a", current)).memberEpoch();
+        coordinator.pass(1_000);
+
+        assertThat(coordinator.send(beat("b", other)).assignment().size()).isEqualTo(2_000);
+        assertThat(coordinator.commit("a", old, 0)).isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
+        assertThat(coordinator.commit("a", current, 0)).isEqualTo(ErrorCode.NONE);
+        assertThat(coordinator.send(beat("a", current)).memberEpoch()).isGreaterThan(old);
+    }
 }

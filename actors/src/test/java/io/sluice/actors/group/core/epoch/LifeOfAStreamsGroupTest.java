@@ -16,8 +16,10 @@ import io.sluice.actors.group.GroupRequest.Describe;
 import io.sluice.actors.group.GroupRequest.Join;
 import io.sluice.actors.group.GroupRequest.Leave;
 import io.sluice.actors.group.GroupRequest.Leaver;
+import io.sluice.actors.group.GroupRequest.NewOffset;
 import io.sluice.actors.group.GroupRequest.PartitionKey;
 import io.sluice.actors.group.GroupRequest.Protocol;
+import io.sluice.actors.group.GroupRequest.TransactionalCommit;
 import io.sluice.actors.group.GroupResponse.Described;
 import io.sluice.actors.group.GroupResponse.ListedGroup;
 import io.sluice.actors.group.GroupResponse.StreamsGroupDescribed;
@@ -32,6 +34,7 @@ import io.sluice.actors.group.record.PartKey;
 import io.sluice.actors.group.streams.Status;
 import io.sluice.actors.group.streams.Status.Code;
 import io.sluice.actors.group.streams.Tasks;
+import io.sluice.actors.partition.Enrolment;
 import io.sluice.log.ErrorCode;
 import java.util.HashMap;
 import java.util.List;
@@ -82,6 +85,32 @@ class LifeOfAStreamsGroupTest {
         assertThat(coordinator.commit("a", 3, 0)).isEqualTo(ErrorCode.NONE);
         assertThat(coordinator.commit("a", 3, 1)).isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
         assertThat(coordinator.commit("", -1, 0)).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
+    }
+
+    @Test
+    void transactionCommitsForATaskUntilItsMemberHasRevokedIt() {
+        coordinator.send(join("a"));
+        coordinator.send(join("b"));
+        assertThat(commitInTransaction("a", 2, 1)).isEqualTo(ErrorCode.NONE);
+        assertThat(coordinator.send(beat("a", 2)).tasks()).isEqualTo(active(0));
+        assertThat(commitInTransaction("a", 2, 1)).isEqualTo(ErrorCode.NONE);
+
+        coordinator.send(beat("a", 2).owning(active(0)));
+
+        assertThat(commitInTransaction("a", 2, 1)).isEqualTo(ErrorCode.ILLEGAL_GENERATION);
+        assertThat(commitInTransaction("a", 2, 0)).isEqualTo(ErrorCode.NONE);
+        assertThat(commitInTransaction("a", 3, 0)).isEqualTo(ErrorCode.NONE);
+        assertThat(commitInTransaction("a", 4, 0)).isEqualTo(ErrorCode.ILLEGAL_GENERATION);
+        assertThat(commitInTransaction("gone", 3, 0)).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
+        assertThat(coordinator.committed()).isEmpty();
+    }
+
+    private ErrorCode commitInTransaction(String member, int epoch, int partition) {
+        Enrolment producer = new Enrolment("app", 1, (short) 0, Enrolment.Mode.ADD);
+        NewOffset offset = new NewOffset("t", TestCoordinator.id("t"), partition, 7, -1, "");
+        return coordinator
+                .ask(new TransactionalCommit(GROUP, producer, epoch, member, null, List.of(offset)))
+                .error();
     }
 
     @Test
