@@ -33,6 +33,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sends the same requests about streams groups to Sluice and to {@link ApacheKafka}, and compares the answers. */
@@ -60,6 +61,7 @@ class KafkaStreamsGroupsIT {
     private static Map<Method, Transcript> ofSluice;
 
     @BeforeAll
+    @Timeout(600)
     static void askBothBrokers(@TempDir Path folder) throws Exception {
         try (var kafka = ApacheKafka.start(folder.resolve("kafka"), settings())) {
             try (var sluice =

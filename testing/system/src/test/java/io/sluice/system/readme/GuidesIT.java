@@ -108,6 +108,7 @@ class GuidesIT {
         user.export("KAFKA_HOME", home.toString());
         String[] parts = Files.readString(Checkout.file("docs/guides/kafka-streams.md"))
                 .replace("java -cp", "java " + QuickJvm.OPTIONS + " -cp")
+                .replace("group.protocol=streams\n", "group.protocol=streams\ntransaction.timeout.ms=120000\n")
                 .split("with Ctrl-C", -1);
         assertThat(parts).hasSize(2);
 

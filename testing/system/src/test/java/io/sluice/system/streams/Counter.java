@@ -61,12 +61,15 @@ final class Counter {
     /** Adds ten words to each partition. The timestamp of offset n is n seconds. */
     void feed() throws Exception {
         for (int i = 0; i < PARTITIONS * RECORDS_PER_PARTITION; i++) {
-            int partition = i % PARTITIONS;
-            String word = "word" + random.nextInt(WORDS);
-            long offset = ends.merge(partition, 1L, Long::sum) - 1;
-            broker.write(new ProducerRecord<>(input, partition, offset * 1000, null, word));
-            expected.merge(word, 1L, Long::sum);
+            addWord(i % PARTITIONS);
         }
+    }
+
+    void addWord(int partition) throws Exception {
+        String word = "word" + random.nextInt(WORDS);
+        long offset = ends.merge(partition, 1L, Long::sum) - 1;
+        broker.write(new ProducerRecord<>(input, partition, offset * 1000, null, word));
+        expected.merge(word, 1L, Long::sum);
     }
 
     Instance start(Map<String, String> changes) {

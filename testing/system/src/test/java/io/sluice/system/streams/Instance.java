@@ -20,6 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.streams.CloseOptions;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.KeyQueryMetadata;
@@ -39,11 +40,11 @@ final class Instance implements AutoCloseable {
     private final List<Throwable> failures = new CopyOnWriteArrayList<>();
 
     Instance(StreamsBuilder topology, Properties settings) {
-        this(topology, settings, StreamThreadExceptionResponse.SHUTDOWN_CLIENT);
+        this(topology, settings, StreamThreadExceptionResponse.SHUTDOWN_CLIENT, Time.SYSTEM);
     }
 
-    Instance(StreamsBuilder topology, Properties settings, StreamThreadExceptionResponse onFailure) {
-        streams = new KafkaStreams(topology.build(settings), settings);
+    Instance(StreamsBuilder topology, Properties settings, StreamThreadExceptionResponse onFailure, Time time) {
+        streams = new KafkaStreams(topology.build(settings), settings, time);
         streams.setUncaughtExceptionHandler(failure -> {
             failures.add(failure);
             return onFailure;
@@ -83,6 +84,9 @@ final class Instance implements AutoCloseable {
     /** Says where this instance would send a query for the word, and which count its own copy has. */
     String query(String word) {
         KeyQueryMetadata place = streams.queryMetadataForKey(Counter.STORE, word, new StringSerializer());
+        if (place == null) {
+            return "no active copy";
+        }
         List<String> standbys =
                 place.standbyHosts().stream().map(HostInfo::host).toList();
         return "active " + place.activeHost().host() + ", standby " + standbys + ", count " + counts().get(word);

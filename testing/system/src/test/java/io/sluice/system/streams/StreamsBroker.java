@@ -73,7 +73,7 @@ final class StreamsBroker implements AutoCloseable {
                 group.streams.initial.rebalance.delay.ms=0
                 group.streams.heartbeat.interval.ms=200
                 group.streams.min.heartbeat.interval.ms=200
-                group.streams.min.session.timeout.ms=6000
+                group.streams.min.session.timeout.ms=500
                 group.streams.session.timeout.ms=600000
                 group.streams.max.session.timeout.ms=600000
                 """.formatted(ReservedPorts.next(), loginAddress));

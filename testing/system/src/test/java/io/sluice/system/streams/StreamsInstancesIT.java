@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.MemberToRemove;
+import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.utils.Utils;
@@ -41,16 +43,16 @@ class StreamsInstancesIT {
     void theStandbysOfAKilledInstanceTakeOverWithoutRestoring(@TempDir Path folder) throws Exception {
         // Given stores in memory, which lose everything if their task is closed
         Counter counter = withStandby("killed");
-        broker.configure(counter.id, "streams.session.timeout.ms", 6000);
         Map<String, String> inMemory = twoThreads("second");
         inMemory.put("dsl.store.suppliers.class", BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class.getName());
-        try (Daemon first = startProcess("4.3.1", counter, twoThreads("first"), folder);
+        try (Daemon first = startFirst(counter, folder);
                 Instance second = counter.start(inMemory)) {
             feedAndQuery(counter, first, second);
             long restored = second.restoredRecords();
 
             // When
             first.kill();
+            removeStaticMembers(counter.id);
 
             // Then
             second.awaiting().until(() -> second.activeTasks().size() == 2 * Counter.PARTITIONS);
@@ -67,9 +69,7 @@ class StreamsInstancesIT {
     void aStaticInstanceRestartsWithoutARebalance(@TempDir Path folder) throws Exception {
         // Given
         Counter counter = withStandby("static");
-        Map<String, String> named = twoThreads("first");
-        named.put("group.instance.id", "first");
-        try (Daemon first = startProcess("4.4.0", counter, named, folder);
+        try (Daemon first = startFirst(counter, folder);
                 Instance second = counter.start(twoThreads("second"))) {
             feedAndQuery(counter, first, second);
             int epoch = broker.describe(counter.id).groupEpoch();
@@ -82,6 +82,17 @@ class StreamsInstancesIT {
             feedAndQuery(counter, first, second);
             assertThat(broker.describe(counter.id).groupEpoch()).isEqualTo(epoch);
         }
+    }
+
+    /** A short session would remove them too, but on a busy machine it also removes members that still run. */
+    private static void removeStaticMembers(String group) {
+        List<MemberToRemove> members = broker.describe(group).members().stream()
+                .flatMap(member -> member.instanceId().stream())
+                .map(MemberToRemove::new)
+                .toList();
+        var options = new RemoveMembersFromConsumerGroupOptions(members);
+        StreamsBroker.get(
+                broker.admin.removeMembersFromConsumerGroup(group, options).all());
     }
 
     private static Counter withStandby(String id) {
@@ -121,9 +132,11 @@ class StreamsInstancesIT {
         return new HashMap<>(Map.of("num.stream.threads", "2", "application.server", host + ":7070"));
     }
 
-    private static Daemon startProcess(String version, Counter counter, Map<String, String> changes, Path folder)
-            throws IOException {
-        String jars = "kafka-streams-" + version;
+    /** Its members are static, which needs Kafka Streams 4.4. */
+    private static Daemon startFirst(Counter counter, Path folder) throws IOException {
+        String jars = "kafka-streams-4.4.0";
+        Map<String, String> changes = twoThreads("first");
+        changes.put("group.instance.id", "first");
         // RocksDB unpacks its library into the temporary folder, and a killed process leaves it there.
         Command command = Command.java(jars, "-Djava.io.tmpdir=" + folder)
                 .with(

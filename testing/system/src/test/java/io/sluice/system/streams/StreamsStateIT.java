@@ -113,7 +113,6 @@ class StreamsStateIT {
             Counter counter;
             try (var lost = new StreamsBroker(folder.resolve("lost"), withBucket)) {
                 counter = new Counter(lost, "restored").withInput();
-                lost.configure(counter.id, "streams.session.timeout.ms", 6000);
                 try (Instance instance = counter.start(Map.of())) {
                     counter.awaitCounts(instance);
                     Command.of(SluiceProcess.launcher().toString(), "backup", "create", "monday")
@@ -124,9 +123,12 @@ class StreamsStateIT {
             }
 
             // When
-            try (var restored = new StreamsBroker(
-                    folder.resolve("new"), withBucket.andThen(sluice -> sluice.option("--restore", "monday")))) {
-                // Then
+            Consumer<SluiceProcess.Builder> restoring =
+                    sluice -> sluice.option("--restore", "monday").set("group.streams.session.timeout.ms", 500);
+            try (var restored = new StreamsBroker(folder.resolve("new"), withBucket.andThen(restoring))) {
+                // Then the old member times out, and a new one with a long session continues
+                restored.awaitGroup(counter.id, GroupType.STREAMS, GroupState.EMPTY);
+                restored.configure(counter.id, "streams.session.timeout.ms", 600_000);
                 counter.moveTo(restored);
                 counter.feed();
                 counter.run(Map.of());

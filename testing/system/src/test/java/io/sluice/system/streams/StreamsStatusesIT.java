@@ -14,10 +14,12 @@ import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.errors.MissingSourceTopicException;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import org.apache.kafka.streams.errors.TopologyException;
+import org.apache.kafka.streams.processor.TaskId;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -65,8 +67,14 @@ class StreamsStatusesIT {
     void aSourceMayAppearThreeSecondsLate() throws Exception {
         // Given a client that gives up after two of the intervals that it is told
         var counter = new Counter(broker, "late");
-        broker.configure(counter.id, "streams.heartbeat.interval.ms", 8000);
-        try (Instance instance = counter.start(Map.of())) {
+        int intervalMs = 4000;
+        broker.configure(counter.id, "streams.heartbeat.interval.ms", intervalMs);
+        var time = new LimitedTime(2L * intervalMs - 1);
+        try (var instance = new Instance(
+                Counter.topology(counter.input, word -> {}),
+                broker.settings(counter.id, Map.of()),
+                StreamThreadExceptionResponse.SHUTDOWN_CLIENT,
+                time)) {
             awaitStatus(instance, 1, counter.input);
             instance.awaiting()
                     .during(Duration.ofSeconds(3))
@@ -76,6 +84,8 @@ class StreamsStatusesIT {
             counter.withInput();
 
             // Then
+            instance.awaitTasks();
+            time.removeLimit();
             counter.awaitCounts(instance);
         }
     }
@@ -145,13 +155,16 @@ class StreamsStatusesIT {
                 var failing = new Instance(
                         faulty,
                         broker.settings(counter.id, Map.of()),
-                        StreamThreadExceptionResponse.SHUTDOWN_APPLICATION)) {
+                        StreamThreadExceptionResponse.SHUTDOWN_APPLICATION,
+                        Time.SYSTEM)) {
             failing.awaiting()
                     .until(() -> healthy.activeTasks().size() == 4
                             && failing.activeTasks().size() == 4);
 
-            // When
-            counter.feed();
+            // When it gets the only word, because a failure amid other words could count those twice
+            String firstTask = failing.activeTasks().get(0);
+            assertThat(firstTask).startsWith("0_");
+            counter.addWord(TaskId.parse(firstTask).partition());
 
             // Then
             assertThat(failing.awaitError()).isNotEmpty();
@@ -159,6 +172,7 @@ class StreamsStatusesIT {
             awaitStatus(healthy, 4);
         }
         broker.awaitGroup(counter.id, GroupType.STREAMS, GroupState.EMPTY);
+        counter.feed();
         counter.run(Map.of());
     }
 
