@@ -22,6 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +66,7 @@ class EcosystemIT {
     }
 
     @Test
+    @Timeout(3600)
     void streamsCountsEachWordOnceInBothProtocolsWhileBrokersAndTheApplicationAreKilled() throws Exception {
         try (var classic = new WordCountPipeline("classic", cluster.bootstrap(), reference, folder);
                 var streams = new WordCountPipeline("streams", cluster.bootstrap(), reference, folder)) {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of some guides, from top to bottom. Commands whose output a guide does not show only have to succeed. */
@@ -40,6 +41,7 @@ class GuidesIT {
     }
 
     @Test
+    @Timeout(600)
     void theGuidesThatNeedARunningBroker() throws Exception {
         String queues = Files.readString(Checkout.file("docs/guides/queues.md"));
         user.export("SLUICE_JAVA_OPTS", JvmOptions.SLUICE);
