@@ -86,7 +86,9 @@ class SecurityChangesTest {
         startController(3);
         startController(5);
         run(new ControllerRequest.RaiseLevel((short) 5, false));
-        assertThat(ClusterFeature.values()).allMatch(feature -> feature.of(image) == feature.max());
+        assertThat(List.of(ClusterFeature.TRANSACTION, ClusterFeature.GROUP, ClusterFeature.SHARE))
+                .allMatch(feature -> feature.of(image) == feature.max());
+        assertThat(ClusterFeature.STREAMS.of(image)).isZero();
         assertThat(image.security().secret()).isPresent();
         assertThat(image.security().users().names()).isEmpty();
         assertThat(image.placesGroupsLikeKafka()).isFalse();
