@@ -3,6 +3,7 @@ package io.sluice.kafka.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.kafka.api.AdvertisedAddress;
 import io.sluice.kafka.api.Api;
 import io.sluice.kafka.api.ApiHandler;
@@ -28,7 +29,8 @@ final class GroupApis {
 
     GroupApis(GroupNode node) {
         AdvertisedAddress address = new AdvertisedAddress(FakeNode.ID, Optional.empty(), false);
-        for (Api api : GroupHandlers.of(new HandlerServices(node.node, address, Runnable::run, node.clock, null))) {
+        for (Api api : GroupHandlers.of(
+                new HandlerServices(node.node, address, Runnable::run, node.clock, new SimpleMeterRegistry()))) {
             apis.put(api.apiKey(), api);
         }
     }
