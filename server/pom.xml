@@ -24,6 +24,7 @@
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-console</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-connect</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-registry</artifactId></dependency>
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-mqtt</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-sql-api</artifactId></dependency>
     <!-- deploy/pom.xml says why these two are optional -->
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><optional>true</optional></dependency>
@@ -32,6 +33,7 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>provided</scope><optional>true</optional></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.hivemq</groupId><artifactId>hivemq-mqtt-client</artifactId><scope>test</scope></dependency>
     <!-- the specification's own tests of producing inside the JVM -->
     <dependency><groupId>org.reactivestreams</groupId><artifactId>reactive-streams-tck</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.reactivestreams</groupId><artifactId>reactive-streams-tck-flow</artifactId><scope>test</scope></dependency>

@@ -121,20 +121,20 @@ class ClusterCommandIT {
                 assertThat(run("cluster", "upgrade", "--dry-run"))
                         .isEqualTo(new Said(
                                 0,
-                                "would raise the cluster's metadata from level 1 to 13; after that, versions of Sluice"
-                                        + " that don't know level 13 can't join\n",
+                                "would raise the cluster's metadata from level 1 to 14; after that, versions of Sluice"
+                                        + " that don't know level 14 can't join\n",
                                 ""));
             }
             assertThat(run("cluster", "upgrade"))
                     .isEqualTo(new Said(
                             0,
-                            "the cluster's metadata is now at level 13 (it was at 1); transactions are available\n",
+                            "the cluster's metadata is now at level 14 (it was at 1); transactions are available\n",
                             ""));
             assertThat(run("cluster", "upgrade").out())
                     .isEqualTo(
-                            "nothing to do: the cluster's metadata is at level 13, the highest that all nodes know\n");
+                            "nothing to do: the cluster's metadata is at level 14, the highest that all nodes know\n");
             assertThat(run("cluster", "upgrade", "--json").out().replaceAll("\\s", ""))
-                    .isEqualTo("{\"level\":13,\"newLevel\":13,\"changed\":false}");
+                    .isEqualTo("{\"level\":14,\"newLevel\":14,\"changed\":false}");
         }
     }
 

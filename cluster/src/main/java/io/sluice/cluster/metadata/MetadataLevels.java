@@ -20,6 +20,7 @@ package io.sluice.cluster.metadata;
  *   level 11  the voters are in the metadata, and can change
  *   level 12  grants and their revocations; jobs that wait before their next delivery
  *   level 13  streams groups; relayed responses in chunks
+ *   level 14  MQTT: its sessions and retained messages
  * </pre>
  *
  * @param min lowest that it can work at
@@ -33,7 +34,7 @@ public record MetadataLevels(short min, short max) {
     public static final MetadataLevels FIRST = new MetadataLevels(1, 1);
 
     /** Of this program. */
-    public static final MetadataLevels KNOWN = new MetadataLevels(1, 13);
+    public static final MetadataLevels KNOWN = new MetadataLevels(1, 14);
 
     /** From this level on a registered broker has an address for each of its listeners. */
     public static final short LISTENERS = 2;
@@ -79,6 +80,9 @@ public record MetadataLevels(short min, short max) {
 
     /** From this level on a node can relay a large response in chunks. */
     public static final short RELAY_CHUNKS = 13;
+
+    /** From this level on MQTT clients can connect. An older node would lead their sessions without a coordinator. */
+    public static final short MQTT = 14;
 
     public MetadataLevels {
         if (min < 1 || max < min) {

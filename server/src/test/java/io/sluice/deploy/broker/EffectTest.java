@@ -28,6 +28,7 @@ class EffectTest {
             "../http-api/src/main/java",
             "../extensions/schemas/formats/src/main/java",
             "../extensions/schemas/registry/src/main/java",
+            "../extensions/mqtt/src/main/java",
             "../extensions/connect/api/src/main/java",
             "../extensions/sql/api/src/main/java",
             "../extensions/sql/runtime/src/main/java/io/sluice/sql/Limits.java",
@@ -42,7 +43,7 @@ class EffectTest {
                     + "|ssl\\.(keystore|truststore)\\.(location|password|type)|sluice\\.connect\\.worker\\.KEY"
                     + "|sluice\\.(connect|sql)\\.(client\\.config|java\\.options)"
                     + "|sluice\\.tier\\.s3\\..+"
-                    + "|((offsets|example)\\.topic|transaction\\.state\\.log|share\\.coordinator\\.state\\.topic)"
+                    + "|((offsets|example|sluice\\.mqtt\\.(sessions|retained))\\.topic|transaction\\.state\\.log|share\\.coordinator\\.state\\.topic)"
                     + "\\.(num\\.partitions|replication\\.factor|segment\\.bytes|min\\.isr)");
 
     private static final Set<String> ASKED_FOR = new HashSet<>();
