@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.mqtt.session;
+
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/** The sessions of the whole cluster, for administrators. A stage fails if a coordinator cannot be reached. */
+public interface Clients {
+    /** The largest page. */
+    int PAGE_MAX = 1_000;
+
+    /**
+     * A page of the sessions, in the order of their client ids. It is empty if the cluster does not use MQTT.
+     *
+     * @param total of all sessions, whatever the prefix
+     * @param connected of all sessions, those that have a connection
+     * @param more whether further sessions follow
+     */
+    record Page(List<ClientSummary> clients, long total, long connected, boolean more) {}
+
+    /** @param after the last client id of the previous page, or the empty string */
+    CompletionStage<Page> list(String prefix, String after, int limit);
+
+    /** Closes the connection and ends the session, which publishes its will. False if there is no such session. */
+    CompletionStage<Boolean> remove(String clientId);
+}
