@@ -8,6 +8,7 @@ import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.security.Session;
 import io.sluice.cluster.security.UserText;
 import java.time.InstantSource;
+import java.util.List;
 
 /**
  * Decides what one client may do, always by the current ACLs. Keep it as long as the session lasts, because it caches its decisions. Thread-safe.
@@ -79,14 +80,44 @@ public final class Access {
      * @param action the API or route
      */
     public boolean check(String action, Operation operation, Resource resource) {
-        if (!allows(operation, resource)) {
-            audit.denied(session, action, resource, operation, decidedBy(operation, resource));
+        return audited(action, operation, resource, allows(operation, resource));
+    }
+
+    /** Writes a decision to the audit log, and returns it. */
+    public boolean audited(String action, Operation operation, Resource resource, boolean allowed) {
+        if (!allowed) {
+            audit.denied(session, action, resource, operation, decidedBy(operation, resource, false));
             return false;
         }
         if (authorizer.enabled() && audit.logsAllowed()) {
-            audit.allowed(session, action, resource, operation, decidedBy(operation, resource));
+            audit.allowed(session, action, resource, operation, decidedBy(operation, resource, true));
         }
         return true;
+    }
+
+    /**
+     * Decides for an MQTT topic and the topic that it is routed to: an ALLOW of either permits, and a DENY of either
+     * forbids. The MQTT topic is not cached, because a client may use thousands.
+     */
+    public boolean allowsMqtt(Operation operation, String mqttTopic, String routedTopic) {
+        if (session.principal().isEngine()) {
+            return false;
+        }
+        Rights own = authorizer.rights(session, Resource.mqttTopic(mqttTopic));
+        Resource routed = Resource.topic(routedTopic);
+        return own.allows(operation)
+                ? !isDenied(operation, routed)
+                : !own.denies(operation) && allows(operation, routed);
+    }
+
+    /** Whether a DENY applies, which is more than that no ALLOW does. Not cached. */
+    public boolean isDenied(Operation operation, Resource resource) {
+        return authorizer.rights(session, resource).denies(operation);
+    }
+
+    /** The MQTT topics that this client's ALLOWs name, whether a DENY overrides them or not. */
+    public List<MqttPattern> allowedMqttPatterns(Operation operation) {
+        return authorizer.acls().get().allowedMqttPatterns(session, operation);
     }
 
     /** The sentence for a client that lacks a right. */
@@ -160,11 +191,9 @@ public final class Access {
         audit.changed(session, action, what);
     }
 
-    private Acl decidedBy(Operation operation, Resource resource) {
+    private Acl decidedBy(Operation operation, Resource resource, boolean allowed) {
         Rights byAcls = authorizer.rights(session, resource);
-        return byAcls.allows(operation) == allows(operation, resource)
-                ? byAcls.decidedBy(operation).orElse(null)
-                : null;
+        return byAcls.allows(operation) == allowed ? byAcls.decidedBy(operation).orElse(null) : null;
     }
 
     private int allowed(Resource resource) {

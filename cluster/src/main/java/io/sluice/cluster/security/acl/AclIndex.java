@@ -17,12 +17,23 @@ import java.util.TreeSet;
 /**
  * All ACLs of the cluster, immutable. Finding those for a client and a resource takes one hash lookup for the name, one for {@code *},
  * and one for each length of prefix in use, regardless of the number of ACLs.
+ *
+ * <p>The ACLs of MQTT topics are kept apart. Otherwise a right on the prefix {@code m} would open all of them, and a
+ * right on one of them would count as a right on some topic. Those with {@code {user}} are tried one by one.
  */
 public final class AclIndex {
     public static final AclIndex EMPTY = of(List.of());
 
     /** The hosts are null if the ACL applies to all. */
-    private record Entry(Acl acl, AddressBlock hosts) {}
+    private record Entry(Acl acl, AddressBlock hosts) {
+        Entry(Acl acl) {
+            this(
+                    acl,
+                    acl.host().equals(Acl.WILDCARD)
+                            ? null
+                            : AddressBlock.parse(acl.host()).orElse(AddressBlock.NONE));
+        }
+    }
 
     private static final class ByPrincipal {
         private final Map<Principal, List<Entry>> entries = new HashMap<>(2);
@@ -58,11 +69,7 @@ public final class AclIndex {
         final ByPrincipal anyName = new ByPrincipal();
 
         void add(Acl acl) {
-            var entry = new Entry(
-                    acl,
-                    acl.host().equals(Acl.WILDCARD)
-                            ? null
-                            : AddressBlock.parse(acl.host()).orElse(AddressBlock.NONE));
+            var entry = new Entry(acl);
             String name = acl.pattern().name();
             boolean isPrefix = acl.pattern().patternType() == PatternType.PREFIXED;
             (isPrefix ? prefixed : literal)
@@ -77,12 +84,21 @@ public final class AclIndex {
 
     private final Set<Acl> all;
     private final Map<ResourceType, ByName> byType = new HashMap<>();
+    private final ByName mqttTopics = new ByName();
+    private final ByPrincipal mqttTemplates = new ByPrincipal();
     private final Object version = new Object();
 
     private AclIndex(Collection<Acl> acls) {
         all = Collections.unmodifiableSet(new LinkedHashSet<>(acls));
         for (Acl acl : all) {
-            byType.computeIfAbsent(acl.pattern().type(), key -> new ByName()).add(acl);
+            ResourcePattern pattern = acl.pattern();
+            if (!Resource.isMqttTopic(pattern.type(), pattern.name())) {
+                byType.computeIfAbsent(pattern.type(), key -> new ByName()).add(acl);
+            } else if (pattern.name().contains(MqttPattern.USER)) {
+                mqttTemplates.add(new Entry(acl));
+            } else {
+                mqttTopics.add(acl);
+            }
         }
     }
 
@@ -102,12 +118,42 @@ public final class AclIndex {
 
     /** The ACLs that apply to a client and a resource. */
     Rights rights(Session session, Resource resource, boolean allowIfNoAcl) {
+        if (Resource.isMqttTopic(resource.type(), resource.name())) {
+            return mqttRights(session, resource.name());
+        }
         ByName names = byType.get(resource.type());
         if (names == null) {
             return new Rights(List.of(), allowIfNoAcl);
         }
-        String name = resource.name();
         List<Acl> found = new ArrayList<>();
+        boolean hasAcl = collect(names, resource.name(), session, found);
+        return new Rights(found, allowIfNoAcl && !hasAcl);
+    }
+
+    private Rights mqttRights(Session session, String name) {
+        List<Acl> found = new ArrayList<>();
+        mqttTemplates.collect(session, found);
+        String mqttTopic = name.substring(Resource.MQTT_PREFIX.length());
+        found.removeIf(acl -> MqttPattern.of(acl.pattern(), session.principal()).stream()
+                .noneMatch(pattern -> pattern.matches(mqttTopic)));
+        collect(mqttTopics, name, session, found);
+        return new Rights(found, false);
+    }
+
+    /** What the ALLOWs of a client name, whether a DENY overrides them or not. */
+    List<MqttPattern> allowedMqttPatterns(Session session, Operation operation) {
+        List<Acl> own = new ArrayList<>();
+        mqttTemplates.collect(session, own);
+        mqttTopics.anyName.collect(session, own);
+        return own.stream()
+                .filter(acl -> acl.permission() == Permission.ALLOW
+                        && operation.isIn(acl.operation().covers(Permission.ALLOW)))
+                .flatMap(acl -> MqttPattern.of(acl.pattern(), session.principal()).stream())
+                .toList();
+    }
+
+    /** Returns whether the name has an ACL of any principal. */
+    private static boolean collect(ByName names, String name, Session session, List<Acl> found) {
         boolean hasAcl = collect(names.literal.get(name), session, found);
         hasAcl |= collect(names.literal.get(Acl.WILDCARD), session, found);
         for (int length : names.prefixLengths) {
@@ -116,7 +162,7 @@ public final class AclIndex {
             }
             hasAcl |= collect(names.prefixed.get(name.substring(0, length)), session, found);
         }
-        return new Rights(found, allowIfNoAcl && !hasAcl);
+        return hasAcl;
     }
 
     private static boolean collect(ByPrincipal acls, Session session, List<Acl> found) {

@@ -5,6 +5,17 @@ package io.sluice.cluster.security.acl;
 public record Resource(ResourceType type, String name) {
     public static final Resource CLUSTER = new Resource(ResourceType.CLUSTER, "kafka-cluster");
 
+    /** No topic can have such a name, so Kafka's tools can manage the ACLs of MQTT topics as those of topics. */
+    static final String MQTT_PREFIX = "mqtt:";
+
+    public static Resource mqttTopic(String name) {
+        return topic(MQTT_PREFIX + name);
+    }
+
+    static boolean isMqttTopic(ResourceType type, String name) {
+        return type == ResourceType.TOPIC && name.startsWith(MQTT_PREFIX);
+    }
+
     public static Resource topic(String name) {
         return new Resource(ResourceType.TOPIC, name);
     }

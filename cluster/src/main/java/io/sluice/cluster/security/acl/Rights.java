@@ -17,6 +17,11 @@ public record Rights(List<Acl> acls, boolean allowedByDefault) {
         return operation.isIn(operations());
     }
 
+    /** Whether an ACL forbids the operation, which is more than that none allows it. */
+    boolean denies(Operation operation) {
+        return operation.isIn(covered(Permission.DENY));
+    }
+
     /** The ACL that allows or denies an operation; empty if the default applies. */
     public Optional<Acl> decidedBy(Operation operation) {
         Permission result = allows(operation) ? Permission.ALLOW : Permission.DENY;

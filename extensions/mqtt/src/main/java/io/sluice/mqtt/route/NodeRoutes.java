@@ -1,0 +1,120 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.mqtt.route;
+
+import io.sluice.cluster.Node;
+import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.config.InvalidConfigException;
+import io.sluice.cluster.metadata.Controller.NewTopic;
+import io.sluice.cluster.metadata.Controller.TopicResult;
+import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.cluster.produce.ProduceException;
+import io.sluice.log.ErrorCode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The routes that are in force on a node, and the creation of their topics. Thread-safe. */
+public final class NodeRoutes {
+    public static final String SETTING = "sluice.mqtt.routes";
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeRoutes.class);
+    private static final int REPLICAS_MAX = 3;
+    private static final int CREATE_TIMEOUT_MS = 10_000;
+
+    private record Parsed(MetadataImage image, String text, Routes routes) {}
+
+    private final Node node;
+    private final Map<String, CompletableFuture<Void>> creations = new ConcurrentHashMap<>();
+    private volatile Parsed parsed = new Parsed(null, "", Routes.parse(""));
+
+    public NodeRoutes(Node node) {
+        this.node = node;
+    }
+
+    /** @throws InvalidConfigException if the routes that the broker is started with are invalid */
+    public static void check(BrokerSettings settings) {
+        problem(settings.string(SETTING)).ifPresent(problem -> {
+            throw new InvalidConfigException(problem);
+        });
+    }
+
+    /** What is wrong with a value of the setting, in one line. */
+    public static Optional<String> problem(String value) {
+        try {
+            Routes.parse(value);
+            return Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.of(SETTING + ": " + e.getMessage());
+        }
+    }
+
+    /** The same object until the setting changes. */
+    public Routes current() {
+        Parsed known = parsed;
+        return known.image() == node.metadata() ? known.routes() : refresh();
+    }
+
+    private synchronized Routes refresh() {
+        MetadataImage image = node.metadata();
+        String text =
+                image.brokerConfig(null).getOrDefault(SETTING, node.settings().string(SETTING));
+        Routes routes = parsed.routes();
+        if (!text.equals(parsed.text())) {
+            try {
+                routes = Routes.parse(text);
+            } catch (IllegalArgumentException e) {
+                LOG.error("{} is ignored, and the previous routes stay in force: {}", SETTING, e.getMessage());
+            }
+        }
+        parsed = new Parsed(image, text, routes);
+        return routes;
+    }
+
+    /**
+     * Creates a routed topic if it is missing. Concurrent calls share one request.
+     *
+     * @return completes when this node knows the topic, or fails with a {@link ProduceException}
+     */
+    public CompletionStage<Void> create(String sluiceTopic) {
+        if (node.metadata().topic(sluiceTopic).isPresent()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        var created = new CompletableFuture<Void>();
+        CompletableFuture<Void> running = creations.putIfAbsent(sluiceTopic, created);
+        if (running != null) {
+            return running;
+        }
+        node.controller()
+                .createTopics(List.of(newTopic(sluiceTopic)), false, CREATE_TIMEOUT_MS)
+                .thenAccept(results -> {
+                    creations.remove(sluiceTopic);
+                    if (node.metadata().topic(sluiceTopic).isPresent()) {
+                        created.complete(null);
+                    } else {
+                        created.completeExceptionally(failure(results.get(0)));
+                    }
+                });
+        return created;
+    }
+
+    /** The default topic has one partition, which keeps the order across MQTT topics. */
+    private NewTopic newTopic(String name) {
+        MetadataImage image = node.metadata();
+        int brokers = image.brokers().size() - image.draining().size();
+        short replicas = (short) Math.max(1, Math.min(REPLICAS_MAX, brokers));
+        return new NewTopic(name, name.equals(Routes.DEFAULT_TOPIC) ? 1 : -1, replicas, List.of(), Map.of());
+    }
+
+    private static ProduceException failure(TopicResult result) {
+        boolean onItsWay = result.error() == ErrorCode.NONE || result.error() == ErrorCode.TOPIC_ALREADY_EXISTS;
+        return new ProduceException(
+                onItsWay ? ErrorCode.LEADER_NOT_AVAILABLE : result.error(),
+                "The topic " + result.name() + " could not be created: "
+                        + (result.message() == null ? result.error() : result.message()));
+    }
+}
