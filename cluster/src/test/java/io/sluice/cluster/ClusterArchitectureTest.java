@@ -89,7 +89,15 @@ class ClusterArchitectureTest {
 
     @ArchTest
     static final ArchRule NO_PROTOCOL =
-            noClasses().should().dependOnClassesThat().resideInAnyPackage("io.netty..", "org.apache.kafka..");
+            noClasses().should().dependOnClassesThat().resideInAPackage("org.apache.kafka..");
+
+    @ArchTest
+    static final ArchRule THE_NODE_RUNS_WITHOUT_NETTY = noClasses()
+            .that()
+            .resideOutsideOfPackage("io.sluice.cluster.net..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("io.netty..", "io.sluice.cluster.net..");
 
     @ArchTest
     static final ArchRule SECRETS_ARE_COMPARED_IN_CONSTANT_TIME = noClasses()

@@ -3,13 +3,13 @@ package io.sluice.kafka.server;
 
 import io.netty.buffer.ByteBuf;
 import io.sluice.cluster.config.SecurityProtocol;
+import io.sluice.cluster.net.ServerHandshake;
 import io.sluice.cluster.security.Identity;
 import io.sluice.cluster.security.Principal;
 import io.sluice.cluster.security.Session;
 import io.sluice.cluster.security.acl.Access;
 import io.sluice.kafka.api.Reply;
 import io.sluice.kafka.sasl.SaslSession;
-import io.sluice.kafka.tls.ServerHandshake;
 import io.sluice.kafka.wire.MalformedRequestException;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSession;

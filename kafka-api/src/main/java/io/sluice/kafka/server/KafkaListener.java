@@ -19,11 +19,12 @@ import io.sluice.actors.dispatch.ThreadPools;
 import io.sluice.cluster.ListenerFailure;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.config.Listener;
+import io.sluice.cluster.net.ServerHandshake;
 import io.sluice.kafka.api.AdvertisedAddress;
 import io.sluice.kafka.api.ApiRegistry;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.NetworkThread;
-import io.sluice.kafka.tls.ServerHandshake;
+import io.sluice.kafka.tls.SecureOutput;
 import io.sluice.kafka.wire.FrameReceiveAllocator;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -80,9 +81,7 @@ public final class KafkaListener implements AutoCloseable {
         }
         workers = new RequestWorkers(options.meters());
         blocking = pool("sluice-kafka-blocking", options.blockingThreads(), BLOCKING_QUEUE_MAX);
-        // A wave of new clients gets at most half of the processors.
-        int handshakeThreads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-        handshakes = pool("sluice-kafka-tls", handshakeThreads, Integer.MAX_VALUE);
+        handshakes = ServerHandshake.threads("sluice-kafka-tls", Integer.MAX_VALUE);
     }
 
     /** The limit of the queue follows {@code max.connections}, which may change at runtime. */
@@ -211,7 +210,11 @@ public final class KafkaListener implements AutoCloseable {
         if (listener.tls().isPresent()) {
             channel.config().setAllocator(loop.allocator);
             channel.pipeline()
-                    .addLast(new ServerHandshake(listener.tls().get(), this::runHandshake, connection.authentication));
+                    .addLast(new ServerHandshake(
+                            listener.tls().get(),
+                            this::runHandshake,
+                            connection.authentication,
+                            SecureOutput::addAfter));
         } else {
             channel.config().setRecvByteBufAllocator(new FrameReceiveAllocator(connection, LoopContext.SCRATCH_BYTES));
         }

@@ -4,6 +4,7 @@ package io.sluice.kafka.server;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.Listener;
+import io.sluice.cluster.net.Transport;
 import io.sluice.kafka.api.AdvertisedAddress.HostPort;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -31,12 +32,6 @@ public record ListenerOptions(
         InstantSource clock,
         MeterRegistry meters) {
 
-    /**
-     * Kafka's default number of network threads. A small machine gets one fewer than it has cores: the other threads need a core too, and
-     * a record whose producer and consumer share a thread arrives without a wake-up in between.
-     */
-    private static final int EVENT_LOOPS_DEFAULT = 3;
-
     private static final int BLOCKING_THREADS = 2;
 
     private static final String DEFAULT_NAME = "PLAINTEXT";
@@ -58,7 +53,7 @@ public record ListenerOptions(
         return new ListenerOptions(
                 listeners,
                 advertised,
-                eventLoops(settings),
+                Transport.eventLoops(settings),
                 BLOCKING_THREADS,
                 ListenerLimits.of(settings),
                 Transport.best(),
@@ -69,12 +64,6 @@ public record ListenerOptions(
     /** One listener, with default settings. */
     public static ListenerOptions of(String host, int port, MeterRegistry meters) {
         return of(BrokerSettings.defaults(), List.of(new Listener(DEFAULT_NAME, host, port)), meters);
-    }
-
-    private static int eventLoops(BrokerSettings settings) {
-        return settings.networkThreads()
-                .orElse(Math.min(
-                        EVENT_LOOPS_DEFAULT, Math.max(1, Runtime.getRuntime().availableProcessors() - 1)));
     }
 
     public ListenerOptions withLimits(ListenerLimits newLimits) {

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import io.sluice.kafka.api.SliceRegion;
 import java.io.IOException;
@@ -19,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  * Passes buffers and file regions to the TLS handler in pieces, because encrypted data can't leave by {@code sendfile}. The next piece
  * is read only when the socket has taken the last one, so a slow reader holds one piece and not its whole response.
  */
-final class SecureOutput extends ChannelDuplexHandler {
+public final class SecureOutput extends ChannelDuplexHandler {
     /** Eight full TLS records. A piece and its ciphertext fit into the processor's cache. */
     static final int PIECE_BYTES = 128 << 10;
 
@@ -35,6 +36,13 @@ final class SecureOutput extends ChannelDuplexHandler {
     private boolean sending;
 
     private record Write(Object content, ChannelPromise promise) {}
+
+    /** Adds one behind the TLS handler of this context. */
+    public static void addAfter(ChannelHandlerContext tls) {
+        // This class has chosen the size already.
+        ((SslHandler) tls.handler()).setWrapDataSize(0);
+        tls.pipeline().addAfter(tls.name(), null, new SecureOutput());
+    }
 
     @Override
     public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {

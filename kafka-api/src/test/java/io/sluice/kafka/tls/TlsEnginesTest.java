@@ -12,6 +12,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.ImmediateExecutor;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.InvalidConfigException;
+import io.sluice.cluster.net.TlsEngines;
 import io.sluice.cluster.security.Principal;
 import io.sluice.cluster.tls.TlsSource;
 import io.sluice.testing.TestCertificate;

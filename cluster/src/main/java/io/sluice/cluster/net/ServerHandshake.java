@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.kafka.tls;
+package io.sluice.cluster.net;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
@@ -7,10 +7,15 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.security.cert.CertificateExpiredException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 
@@ -18,7 +23,7 @@ import javax.net.ssl.SSLSession;
  * Starts TLS on an accepted connection when its first byte arrives, and leaves the pipeline when the handshake is complete.
  *
  * <pre>
- *  socket - [ ServerHandshake ] - SslHandler - SecureOutput - the connection's handler
+ *  socket - [ ServerHandshake ] - SslHandler - the connection's handler
  * </pre>
  */
 public final class ServerHandshake extends ChannelDuplexHandler {
@@ -44,13 +49,31 @@ public final class ServerHandshake extends ChannelDuplexHandler {
     private final TlsEngines engines;
     private final Executor threads;
     private final Outcome outcome;
+    private final Consumer<ChannelHandlerContext> started;
     private SslHandler tls;
     private long receivedBytes;
 
-    public ServerHandshake(TlsEngines engines, Executor threads, Outcome outcome) {
+    /** @param started gets the context of the TLS handler before that has read anything */
+    public ServerHandshake(
+            TlsEngines engines, Executor threads, Outcome outcome, Consumer<ChannelHandlerContext> started) {
         this.engines = engines;
         this.threads = threads;
         this.outcome = outcome;
+        this.started = started;
+    }
+
+    /** The threads for the expensive steps. A wave of new clients gets at most half of the processors, and an idle port none. */
+    public static ThreadPoolExecutor threads(String name, int waitingMax) {
+        int count = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                count,
+                count,
+                10,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(waitingMax),
+                new DefaultThreadFactory(name, true));
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
     }
 
     @Override
@@ -95,9 +118,7 @@ public final class ServerHandshake extends ChannelDuplexHandler {
         tls = engines.server(ctx.alloc(), this::runStep);
         // The connection has one time limit for the handshake and the login together.
         tls.setHandshakeTimeoutMillis(0);
-        // SecureOutput has chosen the size already.
-        tls.setWrapDataSize(0);
-        ctx.pipeline().addAfter(ctx.name(), null, new SecureOutput()).addAfter(ctx.name(), null, tls);
+        started.accept(ctx.pipeline().addAfter(ctx.name(), null, tls).context(tls));
         var unused = tls.handshakeFuture().addListener(done -> {
             if (done.isSuccess()) {
                 ctx.pipeline().remove(this);
