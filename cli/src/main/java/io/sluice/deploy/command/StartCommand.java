@@ -50,8 +50,11 @@ import picocli.CommandLine.Spec;
         description = "Start a broker.",
         footer = {
             "",
-            "--config and -D take Kafka's settings (num.partitions, log.retention.ms, ...) and Sluice's own (sluice.*). Each of these overrides those before it: --default, the file, KAFKA_* variables, -D, the other options.",
-            "To start a cluster, give every node the same --seeds and --voters, and its own --node, --akka, --kafka, --http and --data. A node that joins later needs no --voters."
+            "--config and -D take Kafka's settings (num.partitions, log.retention.ms, ...) and Sluice's own"
+                + " (sluice.*). Each of these overrides those before it: --default, the file, KAFKA_* variables, -D,"
+                + " the other options.",
+            "To start a cluster, give every node the same --seeds and --voters, and its own --node, --akka, --kafka,"
+                    + " --http and --data. A node that joins later needs no --voters."
         })
 final class StartCommand implements Callable<Integer> {
     static final String DATA_LINK = "SLUICE_DATA_LINK";
@@ -66,16 +69,29 @@ final class StartCommand implements Callable<Integer> {
     @Option(
             names = "--kafka",
             paramLabel = "[HOST:]PORT",
-            description =
-                    "Address for Kafka clients (default: 127.0.0.1:9092). Port 0 picks a free port; host 0.0.0.0 listens on every interface.")
+            description = "Address for Kafka clients (default: 127.0.0.1:9092). Port 0 picks a free port; host 0.0.0.0"
+                    + " listens on every interface.")
     private String kafka;
 
     @Option(
             names = "--http",
             paramLabel = "[HOST:]PORT",
             description =
-                    "Address for HTTP: console, REST, WebSocket, health, metrics (default: 127.0.0.1:8080). Port 0 picks a free port; 'none' turns HTTP off.")
+                    "Address for HTTP: console, REST, WebSocket, health, metrics (default: 127.0.0.1:8080). Port 0"
+                            + " picks a free port; 'none' turns HTTP off.")
     private String http;
+
+    @Option(
+            names = "--mqtt",
+            paramLabel = "[HOST:]PORT",
+            description = "Address for MQTT, also over WebSocket (default: none). The usual port is 1883.")
+    private String mqtt;
+
+    @Option(
+            names = "--mqtts",
+            paramLabel = "[HOST:]PORT",
+            description = "Address for MQTT with TLS, also over WebSocket (default: none). The usual port is 8883.")
+    private String mqtts;
 
     @Option(names = "--node", paramLabel = "N", description = "Number of this node in the cluster (default: 1).")
     private Integer node;
@@ -89,15 +105,16 @@ final class StartCommand implements Callable<Integer> {
     @Option(
             names = "--seeds",
             paramLabel = "HOST:PORT,...",
-            description =
-                    "Addresses (--akka) of the cluster's nodes; give every node the same list (default: none, a cluster of one node).")
+            description = "Addresses (--akka) of the cluster's nodes; give every node the same list (default: none, a"
+                    + " cluster of one node).")
     private String seeds;
 
     @Option(
             names = "--voters",
             paramLabel = "N,...",
             description =
-                    "Numbers of the 1, 3 or 5 nodes that found a new cluster and vote on its metadata; give each of them the same list. Later, only 'sluice cluster voters' changes them.")
+                    "Numbers of the 1, 3 or 5 nodes that found a new cluster and vote on its metadata; give each of"
+                            + " them the same list. Later, only 'sluice cluster voters' changes them.")
     private String voters;
 
     @Option(
@@ -122,7 +139,8 @@ final class StartCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "true|false",
             description =
-                    "Read settings from KAFKA_* and KAFKA_CFG_* variables, as Kafka's container images do (default: SLUICE_KAFKA_VARIABLES, or false).")
+                    "Read settings from KAFKA_* and KAFKA_CFG_* variables, as Kafka's container images do (default:"
+                            + " SLUICE_KAFKA_VARIABLES, or false).")
     private boolean kafkaVariables;
 
     @Option(
@@ -131,13 +149,16 @@ final class StartCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "BACKUP",
             description =
-                    "Restore a lost cluster from sluice.tier.store; give it to every node. Uses the newest backup, the one with this name, or with 'tiered' only the tiered topics. If the store has several clusters, write CLUSTER_ID or CLUSTER_ID/NAME. A node that has data ignores it.")
+                    "Restore a lost cluster from sluice.tier.store; give it to every node. Uses the newest backup, the"
+                            + " one with this name, or with 'tiered' only the tiered topics. If the store has several"
+                            + " clusters, write CLUSTER_ID or CLUSTER_ID/NAME. A node that has data ignores it.")
     private String restore;
 
     @Option(
             names = "--check",
             description =
-                    "Only check the settings: print each warning and refusal, and exit with 0 or 2. Opens no port and writes nothing.")
+                    "Only check the settings: print each warning and refusal, and exit with 0 or 2. Opens no port and"
+                            + " writes nothing.")
     private boolean check;
 
     @Option(
@@ -150,7 +171,8 @@ final class StartCommand implements Callable<Integer> {
             names = "--log-file",
             paramLabel = "FILE",
             description =
-                    "Also write the log to this file, with stack traces. At 50 MB a new file is started; the last four are kept as FILE.1 to FILE.4.")
+                    "Also write the log to this file, with stack traces. At 50 MB a new file is started; the last four"
+                            + " are kept as FILE.1 to FILE.4.")
     private Path logFile;
 
     @Spec
@@ -232,6 +254,8 @@ final class StartCommand implements Callable<Integer> {
                 + broker.http()
                         .map(address -> " http=" + (terminal ? scheme(settings) : "") + address)
                         .orElse("")
+                + broker.mqtt().map(address -> " mqtt=" + address).orElse("")
+                + broker.mqtts().map(address -> " mqtts=" + address).orElse("")
                 + (showsData ? " data=" + folder(settings) : "");
     }
 
@@ -310,6 +334,8 @@ final class StartCommand implements Callable<Integer> {
                 .setListener("--kafka", "listeners", kafka)
                 .set("--node", "node.id", node)
                 .setAddress("--http", "sluice.http.listen", http)
+                .setAddress("--mqtt", "sluice.mqtt.listen", mqtt)
+                .setAddress("--mqtts", "sluice.mqtts.listen", mqtts)
                 .setAddress("--akka", "sluice.cluster.listen", akka)
                 .set("--seeds", "sluice.cluster.seeds", seeds)
                 .set("--voters", "sluice.cluster.voters", voters)

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -38,6 +39,7 @@ public final class BrokerSettings {
     private final Optional<ClusterSettings.HostPort> http;
     private final Optional<ClusterSettings.HostPort> httpAdvertised;
     private final Optional<ClusterSettings.HostPort> sqlListen;
+    private final Map<String, ClusterSettings.HostPort> mqtt = new TreeMap<>();
 
     private BrokerSettings(WrittenSettings written) {
         Findings findings = written.findings();
@@ -55,6 +57,8 @@ public final class BrokerSettings {
         this.http = findings.attempt(this::httpAddress, Optional.empty());
         this.httpAdvertised = findings.attempt(() -> optionalAddress(HTTP_ADVERTISED), Optional.empty());
         this.sqlListen = findings.attempt(() -> optionalAddress("sluice.sql.listen"), Optional.empty());
+        findings.check(() -> readMqttAddress(SecuritySettings.MQTT, "sluice.mqtt.listen"));
+        findings.check(() -> readMqttAddress(SecuritySettings.MQTTS, "sluice.mqtts.listen"));
         this.security = new SecuritySettings(this, string(HTTP_LISTEN).startsWith(HTTPS), findings);
         checkTogether(findings);
     }
@@ -74,6 +78,13 @@ public final class BrokerSettings {
     private Optional<ClusterSettings.HostPort> httpAddress() {
         String address = string(HTTP_LISTEN).replaceFirst("^https?://", "");
         return address.equals(NOWHERE) ? Optional.empty() : Optional.of(ClusterSettings.address(HTTP_LISTEN, address));
+    }
+
+    private void readMqttAddress(String listener, String key) {
+        String address = string(key);
+        if (!address.isEmpty() && !address.equals(NOWHERE)) {
+            mqtt.put(listener, ClusterSettings.address(key, address));
+        }
     }
 
     /** Kafka's and Sluice's defaults. */
@@ -247,6 +258,11 @@ public final class BrokerSettings {
     /** {@code sluice.sql.listen}; empty if it is not set, or if there is no HTTP. */
     public Optional<ClusterSettings.HostPort> sqlListen() {
         return http.flatMap(served -> sqlListen);
+    }
+
+    /** The MQTT ports that are turned on, by listener: {@link SecuritySettings#MQTT} and {@link SecuritySettings#MQTTS}. */
+    public Map<String, ClusterSettings.HostPort> mqtt() {
+        return Collections.unmodifiableMap(mqtt);
     }
 
     /** TLS, authentication and authorization. */

@@ -21,8 +21,9 @@ final class ListenerChecks {
         });
     }
 
-    static void check(ListenerSettings listener, Findings findings) {
-        if (listener.protocol().isSasl() || listener.name().equals(SecuritySettings.HTTP)) {
+    /** @param takesTokens whether it accepts tokens without SASL, as HTTP and MQTT do */
+    static void check(ListenerSettings listener, boolean takesTokens, Findings findings) {
+        if (listener.protocol().isSasl() || takesTokens) {
             findings.check(listener::tokens);
         }
         if (listener.protocol().isSasl()) {

@@ -25,6 +25,12 @@ public final class SecuritySettings {
     /** The listener name of the port for traffic between nodes. */
     public static final String CLUSTER = "cluster";
 
+    /** The listener name of the MQTT port without TLS. */
+    public static final String MQTT = "mqtt";
+
+    /** The listener name of the MQTT port with TLS. */
+    public static final String MQTTS = "mqtts";
+
     private static final String AUTHORIZER = "authorizer.class.name";
     private static final String INTER_BROKER_NAME = "inter.broker.listener.name";
     private static final String INTER_BROKER_PROTOCOL = "security.inter.broker.protocol";
@@ -33,6 +39,7 @@ public final class SecuritySettings {
     private final List<ListenerSettings> kafka;
     private final ListenerSettings http;
     private final ListenerSettings cluster;
+    private final List<ListenerSettings> mqtt;
     private final String interBrokerListener;
     private final boolean authorizes;
     private final boolean allowsEveryoneIfNoAcl;
@@ -51,6 +58,9 @@ public final class SecuritySettings {
                 .toList();
         this.http = builtIn(HTTP, https);
         this.cluster = builtIn(CLUSTER, settings.booleanValue("sluice.cluster.tls"));
+        this.mqtt = settings.mqtt().keySet().stream()
+                .map(name -> builtIn(name, name.equals(MQTTS)))
+                .toList();
         this.interBrokerListener = chooseInterBrokerListener(findings).name();
         this.authorizes = !settings.string(AUTHORIZER).isEmpty();
         this.allowsEveryoneIfNoAcl = settings.booleanValue("allow.everyone.if.no.acl.found");
@@ -65,7 +75,20 @@ public final class SecuritySettings {
         return kafka;
     }
 
-    /** A Kafka listener, {@link #HTTP} or {@link #CLUSTER}. An exact match wins over one that differs in case. */
+    /** The MQTT ports that are turned on. */
+    public List<ListenerSettings> mqttListeners() {
+        return mqtt;
+    }
+
+    /** Whether the clients of this MQTT port need a password, a token or a certificate. */
+    public boolean mqttRequiresLogin(String listener) {
+        String choice = settings.string("sluice.mqtt.authentication");
+        return listener(listener).authenticates()
+                || choice.equalsIgnoreCase("required")
+                || (choice.equalsIgnoreCase("auto") && kafkaAuthenticates());
+    }
+
+    /** A Kafka or MQTT listener, {@link #HTTP} or {@link #CLUSTER}. An exact match wins over one that differs in case. */
     public ListenerSettings listener(String name) {
         return find(all(), name).orElseThrow(() -> new IllegalArgumentException("no such listener: " + name));
     }
@@ -142,17 +165,23 @@ public final class SecuritySettings {
                 .findFirst();
     }
 
-    /** HTTP without settings of its own uses those of a Kafka listener, so that browsers have the same users. */
+    /** HTTP and MQTT without settings of their own use those of a Kafka listener, so that all clients have the same users. */
     private Stream<ListenerSettings> sources(String name, String mechanism) {
         Stream<ListenerSettings> own = Stream.of(listener(name));
-        return name.equals(HTTP)
+        return sharesLogins(name)
                 ? Stream.concat(
                         own, kafka.stream().filter(one -> one.mechanisms().contains(mechanism)))
                 : own;
     }
 
+    private boolean sharesLogins(String name) {
+        return name.equals(HTTP) || mqtt.stream().anyMatch(one -> one.name().equals(name));
+    }
+
     private List<ListenerSettings> all() {
-        return Stream.concat(kafka.stream(), Stream.of(http, cluster)).toList();
+        return Stream.of(kafka, List.of(http, cluster), mqtt)
+                .flatMap(List::stream)
+                .toList();
     }
 
     private static Optional<ListenerSettings> find(List<ListenerSettings> listeners, String name) {
@@ -228,14 +257,17 @@ public final class SecuritySettings {
             ListenerChecks.checkSetting(
                     key,
                     value,
-                    name -> protocols.contains(name) || find(all(), name).isPresent(),
+                    name -> protocols.contains(name)
+                            || find(all(), name).isPresent()
+                            || name.equalsIgnoreCase(MQTT)
+                            || name.equalsIgnoreCase(MQTTS),
                     findings);
             if (key.endsWith(ListenerSettings.JAAS) && !value.isEmpty()) {
                 findings.check(() -> JaasText.passwords(key, Secret.of(value)));
             }
         });
         for (ListenerSettings listener : all()) {
-            ListenerChecks.check(listener, findings);
+            ListenerChecks.check(listener, sharesLogins(listener.name()), findings);
             if (lacksFirstUsers()) {
                 ListenerChecks.warnOfMissingUsers(
                         listener, !passwords.get(listener.name()).isEmpty(), findings);

@@ -12,6 +12,7 @@ import io.sluice.cluster.StartupException;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.KafkaQuorum;
 import io.sluice.cluster.config.Listener;
+import io.sluice.cluster.config.SecuritySettings;
 import io.sluice.cluster.metadata.MetadataImage.Endpoint;
 import io.sluice.cluster.node.NodeStart;
 import io.sluice.cluster.service.Protocol;
@@ -231,7 +232,21 @@ public final class Broker implements AutoCloseable {
 
     /** The same for HTTP; empty if it is not served. */
     public Optional<String> http() {
-        return Optional.ofNullable(servers.get(HttpProtocol.NAME)).map(server -> reachable(server.address()));
+        return address(HttpProtocol.NAME);
+    }
+
+    /** The same for MQTT without TLS. */
+    public Optional<String> mqtt() {
+        return address(SecuritySettings.MQTT);
+    }
+
+    /** The same for MQTT with TLS. */
+    public Optional<String> mqtts() {
+        return address(SecuritySettings.MQTTS);
+    }
+
+    private Optional<String> address(String protocol) {
+        return Optional.ofNullable(servers.get(protocol)).map(server -> reachable(server.address()));
     }
 
     private static String reachable(InetSocketAddress bound) {

@@ -8,8 +8,8 @@ import io.sluice.cluster.config.ClusterSettings;
 import io.sluice.cluster.config.ClusterSettings.HostPort;
 import io.sluice.cluster.config.Findings;
 import io.sluice.cluster.config.ListenerSettings;
+import io.sluice.cluster.net.TlsEngines;
 import io.sluice.cluster.tls.TlsSource;
-import io.sluice.kafka.tls.TlsEngines;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,9 @@ public final class StartCheck {
         Wiring.STANDARD
                 .parts()
                 .forEach(part -> findings.check(() -> part.service().check(settings)));
-        for (ListenerSettings listener : settings.security().kafkaListeners()) {
+        List<ListenerSettings> onNetty = new ArrayList<>(settings.security().kafkaListeners());
+        onNetty.addAll(settings.security().mqttListeners());
+        for (ListenerSettings listener : onNetty) {
             if (listener.protocol().isTls()) {
                 findings.check(() -> TlsEngines.check(new TlsSource(listener, new SimpleMeterRegistry(), clock)));
             }
@@ -52,6 +54,7 @@ public final class StartCheck {
         settings.listeners().forEach(one -> ports.add(new Port("listeners", new HostPort(one.host(), one.port()))));
         settings.http().ifPresent(address -> ports.add(new Port("sluice.http.listen", address)));
         settings.sqlListen().ifPresent(address -> ports.add(new Port("sluice.sql.listen", address)));
+        settings.mqtt().forEach((listener, address) -> ports.add(new Port("sluice." + listener + ".listen", address)));
         for (int i = 0; i < ports.size(); i++) {
             Port port = ports.get(i);
             ports.subList(0, i).stream()

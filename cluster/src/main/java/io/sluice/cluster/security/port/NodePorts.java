@@ -70,6 +70,7 @@ public final class NodePorts {
         List<ListenerSettings> listeners = new ArrayList<>(settings.kafkaListeners());
         listeners.add(settings.listener(SecuritySettings.HTTP));
         listeners.add(settings.listener(SecuritySettings.CLUSTER));
+        listeners.addAll(settings.mqttListeners());
         listeners.removeIf(listener -> !listener.protocol().isTls());
         return listeners;
     }

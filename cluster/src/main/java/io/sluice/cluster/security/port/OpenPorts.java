@@ -96,6 +96,11 @@ final class OpenPorts {
                     .forEach(address -> ports.add(
                             new Port(SecuritySettings.HTTP, address, "remove sluice.http.authentication=none")));
         }
+        settings.mqtt().forEach((listener, address) -> {
+            if (!security.mqttRequiresLogin(listener)) {
+                ports.add(new Port(listener, address, "remove sluice.mqtt.authentication=none"));
+            }
+        });
         if (!security.clusterTls()) {
             ports.add(new Port(SecuritySettings.CLUSTER, cluster, "set sluice.cluster.tls=true on all nodes"));
         }

@@ -21,13 +21,21 @@ class OpenPortsTest {
             delimiter = '|',
             value = {
                 "node.id=1 | 203.0.113.7 | NONE | ''",
-                "sluice.http.listen=https://0.0.0.0:443 listener.name.http.ssl.client.auth=required | 10.0.0.7 | NONE | ''",
+                "sluice.http.listen=https://0.0.0.0:443 listener.name.http.ssl.client.auth=required | 10.0.0.7 | NONE"
+                        + " | ''",
                 "listeners=PLAINTEXT://:9092 | 10.0.0.7 | NETWORK | kafka=0.0.0.0:9092",
                 "sluice.http.listen=0.0.0.0:80 | 100.64.0.7 | NETWORK | http=0.0.0.0:80",
                 "sluice.http.listen=0.0.0.0:80 | 2001:db8::7 | NETWORK | http=0.0.0.0:80",
                 "sluice.cluster.listen=10.0.0.7:2551 | 203.0.113.7 | NETWORK | cluster=10.0.0.7:2551",
                 "listeners=PLAINTEXT://:9092 | 203.0.113.7 | PUBLIC | kafka=0.0.0.0:9092 (203.0.113.7)",
                 "listeners=PLAINTEXT://:9092 sluice.security.open=kafka | 203.0.113.7 | NONE | ''",
+                "sluice.mqtt.listen=127.0.0.1:1883 | 203.0.113.7 | NONE | ''",
+                "sluice.mqtt.listen=0.0.0.0:1883 | 203.0.113.7 | PUBLIC | mqtt=0.0.0.0:1883 (203.0.113.7)",
+                "sluice.mqtt.listen=0.0.0.0:1883 sluice.security.open=mqtt | 10.0.0.7 | NONE | ''",
+                "sluice.mqtt.listen=0.0.0.0:1883 sluice.mqtt.authentication=required | 10.0.0.7 | NONE | ''",
+                "sluice.mqtts.listen=0.0.0.0:8883 | 10.0.0.7 | NETWORK | mqtts=0.0.0.0:8883",
+                "sluice.mqtts.listen=0.0.0.0:8883 listener.name.mqtts.ssl.client.auth=required | 10.0.0.7 | NONE | ''",
+                LOGIN + " sluice.mqtt.listen=0.0.0.0:1883 | 203.0.113.7 | NONE | ''",
                 LOGIN + " sluice.http.listen=0.0.0.0:80 | 203.0.113.7 | NONE | ''",
                 LOGIN + " sluice.cluster.listen=10.0.0.7:2551 sluice.security.open=cluster | 10.0.0.7 | NONE | ''",
                 LOGIN + ",PLAINTEXT://:9093 | 10.0.0.7 | NETWORK | kafka=0.0.0.0:9093",
@@ -48,7 +56,9 @@ class OpenPortsTest {
     @CsvSource({
         "sluice.cluster.listen=10.0.0.7:2551, sluice.cluster.tls=true",
         "sluice.http.listen=0.0.0.0:80 sluice.http.authentication=none, http=0.0.0.0:80",
-        "sluice.http.listen=0.0.0.0:80 sluice.http.authentication=none sluice.cluster.listen=10.0.0.7:2551, cluster=10.0.0.7"
+        "sluice.mqtt.listen=0.0.0.0:1883 sluice.mqtt.authentication=none, mqtt=0.0.0.0:1883",
+        "sluice.http.listen=0.0.0.0:80 sluice.http.authentication=none sluice.cluster.listen=10.0.0.7:2551,"
+                + " cluster=10.0.0.7"
     })
     void aPortThatBypassesTheLoginStopsTheStart(String settings, String message) {
         assertThatThrownBy(() -> check(LOGIN + " " + settings, "10.0.0.7"))
