@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.server;
 
+import io.sluice.cluster.Node;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.ClusterSettings.HostPort;
 import io.sluice.cluster.config.ConfigKey;
 import io.sluice.cluster.config.Listener;
+import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -29,7 +31,7 @@ import java.util.stream.Collectors;
  *   <li>those of {@code sluice.http.hosts}, where {@code *.example.org} stands for all names below one, and {@code *} for all.
  * </ul>
  */
-final class HostRule implements Predicate<String> {
+public final class HostRule implements Predicate<String> {
     private static final String ALL = "*";
     private static final Pattern PORT = Pattern.compile(":\\d*$");
     private static final Pattern IP_4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
@@ -47,6 +49,12 @@ final class HostRule implements Predicate<String> {
     HostRule(Collection<String> names, Supplier<? extends Collection<String>> told) {
         this.names = names.stream().map(HostRule::name).collect(Collectors.toUnmodifiableSet());
         this.told = told;
+    }
+
+    public static HostRule of(Node node) {
+        return of(node.settings(), () -> node.metadata().brokers().values().stream()
+                .map(BrokerInfo::host)
+                .toList());
     }
 
     /** @param told where clients are told that brokers are */

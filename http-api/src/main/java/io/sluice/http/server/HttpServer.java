@@ -19,7 +19,6 @@ import io.sluice.cluster.Health;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.SluiceNode;
 import io.sluice.cluster.config.ClusterSettings.HostPort;
-import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
 import io.sluice.cluster.service.Protocol;
 import io.sluice.http.auth.Logins;
 import io.sluice.http.auth.OriginRule;
@@ -181,7 +180,7 @@ public final class HttpServer implements Protocol.Server {
             OverviewRoutes overview = new OverviewRoutes(services);
             List<Endpoint> all = AllRoutes.of(services, overview, options.apis());
             Function<List<Endpoint>, BiFunction<Peer, HttpRequest, CompletionStage<HttpResponse>>> serve = routes -> {
-                Router router = new Router(routes, metrics, hosts(node), pages, logins, bodies::discard);
+                Router router = new Router(routes, metrics, HostRule.of(node), pages, logins, bodies::discard);
                 return (peer, request) -> router.handle(peer, LingeringBody.around(proxies.resolve(request)));
             };
             Admission admission = new Admission(limits, metrics, proxies::contains, node.quotas()::admitConnection);
@@ -260,12 +259,6 @@ public final class HttpServer implements Protocol.Server {
     private static OriginRule origins(Node node, InetSocketAddress address, HttpOptions options) {
         return OriginRule.at(address.getAddress(), options.sockets().allowedOrigins(), () -> node.lastHttpAddresses()
                 .values());
-    }
-
-    private static HostRule hosts(Node node) {
-        return HostRule.of(node.settings(), () -> node.metadata().brokers().values().stream()
-                .map(BrokerInfo::host)
-                .toList());
     }
 
     /** Where WebSockets go on when this node stops. */
