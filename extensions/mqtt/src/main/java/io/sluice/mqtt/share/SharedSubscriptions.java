@@ -1,0 +1,74 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.mqtt.share;
+
+import io.sluice.cluster.Node;
+import io.sluice.cluster.metadata.ClusterImage;
+import io.sluice.cluster.metrics.Meters;
+import io.sluice.cluster.security.acl.Access;
+import io.sluice.cluster.service.ServiceContext;
+import io.sluice.cluster.share.queue.QueueService;
+import io.sluice.mqtt.route.NodeRoutes;
+import io.sluice.mqtt.route.Routes;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.LongAdder;
+
+/** The members of shared subscriptions on one node, and what they have in common. Thread-safe. */
+public final class SharedSubscriptions {
+    final LongAdder skipped = new LongAdder();
+    final LongAdder returned = new LongAdder();
+    final LongAdder unconfirmed = new LongAdder();
+
+    private final Node node;
+    private final ServiceContext context;
+    private final NodeRoutes routes;
+    private final Set<Member> members = ConcurrentHashMap.newKeySet();
+
+    /** Null until the first member joins. */
+    private Routes knownRoutes;
+
+    public SharedSubscriptions(Node node, ServiceContext context, NodeRoutes routes) {
+        this.node = node;
+        this.context = context;
+        this.routes = routes;
+    }
+
+    public SharedSubscription.Joiner joiner(Access access, String clientId, Executor connectionThread) {
+        return (shareName, filter, started, available, failed) -> {
+            startOnce();
+            var group = new ShareGroup(node, node.service(QueueService.class).queues(), routes, shareName, filter);
+            var member = new Member(
+                    this, group, new Subscriber(access, clientId, connectionThread, started, available, failed));
+            members.add(member);
+            member.join();
+            return member;
+        };
+    }
+
+    void left(Member member) {
+        members.remove(member);
+    }
+
+    private synchronized void startOnce() {
+        if (knownRoutes != null) {
+            return;
+        }
+        context.images().subscribe(this::metadataChanged);
+        knownRoutes = routes.current();
+        Meters meters = context.meters();
+        meters.gauge("mqtt.shared.members", "members of shared subscriptions", members::size);
+        meters.counter("mqtt.shared.skipped", "records that were no message for their shared subscription", skipped);
+        meters.counter("mqtt.shared.returned", "messages that a member left to others without sending them", returned);
+        meters.counter("mqtt.shared.unconfirmed", "results and renewals that a share group did not take", unconfirmed);
+    }
+
+    /** A member that waits for records would not notice that its messages now go to another topic. */
+    private synchronized void metadataChanged(ClusterImage image) {
+        Routes current = routes.current();
+        if (!current.equals(knownRoutes)) {
+            knownRoutes = current;
+            members.forEach(Member::routesChanged);
+        }
+    }
+}
