@@ -21,6 +21,7 @@ public enum ProblemKind {
     UNKNOWN_PARTITION("unknown-partition", 404, "Unknown partition"),
     UNKNOWN_GROUP("unknown-group", 404, "Unknown group"),
     UNKNOWN_BACKUP("unknown-backup", 404, "Unknown backup or job"),
+    UNKNOWN_CLIENT("unknown-client", 404, "Unknown MQTT client"),
     WRONG_METHOD("wrong-method", 405, "Method not allowed"),
     SLOW_REQUEST("slow-request", 408, "The request took too long to arrive"),
     TOPIC_EXISTS("topic-exists", 409, "The topic already exists"),
