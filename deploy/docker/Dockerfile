@@ -35,8 +35,8 @@ ENV SLUICE_CONTAINER=true \
     SLUICE_DATA_LINK=/tmp/sluice-data
 WORKDIR /var/lib/sluice
 VOLUME /var/lib/sluice
-# Kafka; HTTP; the cluster's own traffic
-EXPOSE 9092 8080 2551
+# Kafka; HTTP; the cluster's own traffic; MQTT without and with TLS, if --mqtt or --mqtts turns it on
+EXPOSE 9092 8080 2551 1883 8883
 # --start-interval would be nice, and needs Docker 25
 HEALTHCHECK --interval=5s --timeout=5s --start-period=60s --retries=3 \
     CMD ["/opt/sluice/bin/sluice-health", "--data", "/tmp/sluice-data"]

@@ -66,6 +66,10 @@ sql:
   # Set this if you run queries: it adds the memory to the request too.
   reserve: false
 
+mqtt:
+  # Serves MQTT, also over WebSocket, at port 1883 of the service. A release with tls.secretName has port 8883 with TLS instead.
+  enabled: false
+
 # With both secrets, clients need TLS and a login, ACLs are enforced, and nodes use TLS among themselves. See docs/guides/security.md.
 tls:
   # a Secret with tls.crt, tls.key and ca.crt, as cert-manager writes it

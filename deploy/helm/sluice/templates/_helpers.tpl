@@ -42,6 +42,13 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{- if $tls -}}true{{- end -}}
 {{- end -}}
 
+{{/* The name and number of the MQTT port, if there is one. A secured release takes no passwords without TLS. */}}
+{{- define "sluice.mqtt" -}}
+{{- if (.Values.mqtt).enabled -}}
+{{- ternary (dict "name" "mqtt" "port" 1883) (dict "name" "mqtts" "port" 8883) (empty (include "sluice.secured" .)) | toYaml -}}
+{{- end -}}
+{{- end -}}
+
 {{- define "sluice.protocol" -}}
 {{- if include "sluice.secured" . -}}SASL_SSL{{- else -}}PLAINTEXT{{- end -}}
 {{- end -}}

@@ -62,6 +62,9 @@ tolerations:
   --node "${POD_NAME##*-}" --data /var/lib/sluice/data \
   --akka "{{ ternary $host "$POD_IP" (eq .Values.discovery "static") }}:2551" \
   --kafka {{ $listeners }} --http {{ if $secured }}https://{{ end }}0.0.0.0:8080 \
+  {{- with include "sluice.mqtt" . | fromYaml }}
+  --{{ .name }} 0.0.0.0:{{ .port }} \
+  {{- end }}
   {{- if $secured }}
   -D "super.users=User:$(cat /run/sluice/admin/username)"{{ with get .Values.settings "super.users" }}{{ print ";" . | replace "'" "'\\''" | squote }}{{ end }} \
   {{- end }}

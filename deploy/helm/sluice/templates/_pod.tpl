@@ -120,6 +120,11 @@ spec:
         - name: akka
           containerPort: 2551
           protocol: TCP
+        {{- with include "sluice.mqtt" . | fromYaml }}
+        - name: {{ .name }}
+          containerPort: {{ .port }}
+          protocol: TCP
+        {{- end }}
         {{- if (.Values.external).type }}
         - name: external
           containerPort: 9094

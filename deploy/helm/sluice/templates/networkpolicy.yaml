@@ -16,6 +16,10 @@ spec:
           protocol: TCP
         - port: http
           protocol: TCP
+        {{- with include "sluice.mqtt" . | fromYaml }}
+        - port: {{ .name }}
+          protocol: TCP
+        {{- end }}
         {{- if (.Values.external).type }}
         - port: external
           protocol: TCP

@@ -20,29 +20,29 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ManifestsTest {
     private static final String SECURED = "tls: {secretName: certificate}\nadmin: {secretName: login}\n";
     private static final String EVERYTHING = """
-            nodes: 5
-            voters: 5
-            updateFromPod: 1
-            discovery: kubernetes-api
-            clusterDomain: example.internal
-            image: {repository: registry.example.internal/sluice, tag: "1", pullSecrets: [{name: puller}]}
-            storage: {size: 1Ti, class: fast}
-            settings: {num.partitions: 6, min.insync.replicas: 1, log.segment.bytes: 1073741824, auto.create.topics.enable: false}
-            service: {type: LoadBalancer, annotations: {a: b}}
-            serviceAccount: {annotations: {c: d}}
-            podAnnotations: {e: f}
-            podLabels: {g: h}
-            nodeSelector: {disk: ssd}
-            tolerations: [{key: streams, operator: Exists}]
-            topologySpreadConstraints:
-              - {maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: ScheduleAnyway}
-            affinity: {nodeAffinity: {}}
-            priorityClassName: high
-            connect: {plugins: [postgres, " jdbc  --with mysql", "/more/o'neil$x.zip"], memory: 2Gi}
-            extraEnv: [{name: X, value: "1"}]
-            extraVolumes: [{name: more, emptyDir: {}}]
-            extraVolumeMounts: [{name: more, mountPath: /more}]
-            """;
+        nodes: 5
+        voters: 5
+        updateFromPod: 1
+        discovery: kubernetes-api
+        clusterDomain: example.internal
+        image: {repository: registry.example.internal/sluice, tag: "1", pullSecrets: [{name: puller}]}
+        storage: {size: 1Ti, class: fast}
+        settings: {num.partitions: 6, min.insync.replicas: 1, log.segment.bytes: 1073741824, auto.create.topics.enable: false}
+        service: {type: LoadBalancer, annotations: {a: b}}
+        serviceAccount: {annotations: {c: d}}
+        podAnnotations: {e: f}
+        podLabels: {g: h}
+        nodeSelector: {disk: ssd}
+        tolerations: [{key: streams, operator: Exists}]
+        topologySpreadConstraints:
+          - {maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: ScheduleAnyway}
+        affinity: {nodeAffinity: {}}
+        priorityClassName: high
+        connect: {plugins: [postgres, " jdbc  --with mysql", "/more/o'neil$x.zip"], memory: 2Gi}
+        extraEnv: [{name: X, value: "1"}]
+        extraVolumes: [{name: more, emptyDir: {}}]
+        extraVolumeMounts: [{name: more, mountPath: /more}]
+        """;
 
     @ParameterizedTest
     @ValueSource(
@@ -140,7 +140,8 @@ class ManifestsTest {
             value = {
                 "{type: NodePort} | 10.0.0.7:30096 | 30096",
                 "{type: NodePort, host: example.com, firstNodePort: 31000} | example.com:31002 | 31002",
-                "{type: LoadBalancer, host: 'k{node}.example.com', annotations: {dns: 'k{node}'}} | k2.example.com:9094 |",
+                "{type: LoadBalancer, host: 'k{node}.example.com', annotations: {dns: 'k{node}'}} |"
+                        + " k2.example.com:9094 |",
             })
     void eachPodAdvertisesItsOwnServiceToClientsOutside(String external, String address, Integer nodePort)
             throws Exception {
@@ -152,6 +153,17 @@ class ManifestsTest {
                 .filteredOn(service -> service.getSpec().getSelector().containsValue("sluice-2"))
                 .extracting(service -> service.getSpec().getPorts().get(0).getNodePort())
                 .containsExactly(nodePort);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, mqtt, 1883", "true, mqtts, 8883"})
+    void mqttHasTlsIfTheReleaseIsSecured(boolean secured, String name, int port) throws Exception {
+        String rendered = Chart.render("sluice", (secured ? SECURED : "") + "mqtt: {enabled: true}");
+        Release release = Release.of(rendered);
+
+        release.check();
+        assertThat(release.startOf(0)).containsSequence("--" + name, "0.0.0.0:" + port);
+        assertThat(rendered).contains("targetPort: " + name + "\n", "- port: " + name + "\n");
     }
 
     @Test
@@ -182,10 +194,10 @@ class ManifestsTest {
     @Test
     void theValuesOfAnEarlierChartGetTheDefaults() throws Exception {
         String reused = """
-                {sql: null, rack: null, external: {type: NodePort, host: null, firstNodePort: null, annotations: null},
-                 podSecurityContext: null, containerSecurityContext: null, platformAssignsUser: null,
-                 checkTimeoutSeconds: null, uncheckedRevision: null}
-                """;
+            {sql: null, mqtt: null, rack: null, external: {type: NodePort, host: null, firstNodePort: null, annotations: null},
+             podSecurityContext: null, containerSecurityContext: null, platformAssignsUser: null,
+             checkTimeoutSeconds: null, uncheckedRevision: null}
+            """;
 
         assertThat(Chart.render("sluice", reused)).isEqualTo(Chart.render("sluice", "external: {type: NodePort}"));
     }
@@ -207,8 +219,8 @@ class ManifestsTest {
     @Test
     void theKeysOfABucketComeFromItsSecret() throws Exception {
         Release release = Release.of(Chart.render("orders", SECURED + """
-                tier: {store: "s3://archive/a", endpoint: "https://minio:9000", pathStyle: true, secretName: keys}
-                """));
+            tier: {store: "s3://archive/a", endpoint: "https://minio:9000", pathStyle: true, secretName: keys}
+            """));
 
         release.check();
         assertThat(release.settings())
@@ -252,7 +264,8 @@ class ManifestsTest {
                 "storage: {size: much} | size",
                 "replicas: 3 | replicas",
                 "connect: {memory: much} | memory",
-                "serviceAccount: {create: false} | serviceAccount.name: must be set where serviceAccount.create is false",
+                "serviceAccount: {create: false} | serviceAccount.name: must be set where serviceAccount.create is"
+                        + " false",
             })
     void wrongValuesAreRefused(String values, String because) {
         Chart.needsHelm();
@@ -274,10 +287,10 @@ class ManifestsTest {
     void thePlainManifestsAreRenderingsOfTheChart(String name, String discovery) throws Exception {
         Path file = Chart.deploy().resolve("kubernetes").resolve(name);
         String rendered = """
-                # SPDX-License-Identifier: Apache-2.0
-                # Three nodes: kubectl create namespace sluice && kubectl apply -n sluice -f %s
-                # This is the chart in deploy/helm/sluice, rendered for the namespace sluice. ManifestsTest writes it with -Dsluice.docs.write=true.
-                """.formatted(name) + plain(Chart.render("sluice", "discovery: " + discovery));
+            # SPDX-License-Identifier: Apache-2.0
+            # Three nodes: kubectl create namespace sluice && kubectl apply -n sluice -f %s
+            # This is the chart in deploy/helm/sluice, rendered for the namespace sluice. ManifestsTest writes it with -Dsluice.docs.write=true.
+            """.formatted(name) + plain(Chart.render("sluice", "discovery: " + discovery));
 
         if (Boolean.getBoolean("sluice.docs.write")) {
             Files.writeString(file, rendered);
