@@ -30,7 +30,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [properties, simulations, sql, console, protocols, kills, readers, starved,
+        stage: [style, properties, simulations, sql, console, protocols, kills, readers, starved,
                 replicas, clusters, connectors, copies, ecosystem, processors, faults, clone, deployment]
     uses: ./.github/workflows/stage.yml
     with:
