@@ -51,8 +51,8 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "--config and -D take Kafka's settings (num.partitions, log.retention.ms, ...) and Sluice's own"
-                + " (sluice.*). Each of these overrides those before it: --default, the file, KAFKA_* variables, -D,"
-                + " the other options.",
+                    + " (sluice.*). Each of these overrides those before it: --default, the file, KAFKA_* variables, -D,"
+                    + " the other options.",
             "To start a cluster, give every node the same --seeds and --voters, and its own --node, --akka, --kafka,"
                     + " --http and --data. A node that joins later needs no --voters."
         })

@@ -22,6 +22,7 @@ import io.sluice.http.web.ConsoleRoutes;
 import io.sluice.kafka.link.ReplicaFetchLimits;
 import io.sluice.kafka.replica.ReplicaFetcher;
 import io.sluice.kafka.server.ListenerOptions;
+import io.sluice.mqtt.server.MqttProtocol;
 import io.sluice.registry.Registry;
 import io.sluice.registry.route.RegistryApi;
 import io.sluice.sql.node.SqlService;
@@ -49,7 +50,9 @@ record Wiring(List<Part> parts) {
         List<HttpApi> apis = Stream.concat(
                         Stream.of(new ConsoleRoutes()), parts.stream().map(Part::api))
                 .toList();
-        return List.of(new HttpProtocol(apis, metrics, clock));
+        return Stream.<Protocol>concat(
+                        Stream.of(new HttpProtocol(apis, metrics, clock)), MqttProtocol.ports(metrics).stream())
+                .toList();
     }
 
     NodeOptions node(BrokerSettings settings, MeterRegistry metrics, InstantSource clock) {

@@ -41,8 +41,7 @@ class EffectTest {
     private static final Pattern FROM_PARTS = Pattern.compile(
             "compression\\..+\\.level|sluice\\.cluster\\.discovery\\..+|group\\.(consumer|share|streams)\\.(min|max)\\..+\\.(ms|limit|locks)"
                     + "|ssl\\.(keystore|truststore)\\.(location|password|type)|sluice\\.connect\\.worker\\.KEY"
-                    + "|sluice\\.(connect|sql)\\.(client\\.config|java\\.options)"
-                    + "|sluice\\.tier\\.s3\\..+"
+                    + "|sluice\\.(connect|sql)\\.(client\\.config|java\\.options)|sluice\\.tier\\.s3\\..+"
                     + "|((offsets|example|sluice\\.mqtt\\.(sessions|retained))\\.topic|transaction\\.state\\.log|share\\.coordinator\\.state\\.topic)"
                     + "\\.(num\\.partitions|replication\\.factor|segment\\.bytes|min\\.isr)");
 
