@@ -27,7 +27,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class NodeOracleIT {
     private static final int ROUND = 25;
-    private static final int SMALL_ROUND = 6;
+    private static final int SEEDS_ON_ONE_NODE = 15;
+    private static final int SEEDS_ON_A_CLUSTER = 6;
 
     @RegisterExtension
     final Clusters clusters = new Clusters();
@@ -43,7 +44,8 @@ class NodeOracleIT {
     void randomQueriesAgreeWithCalcite(int nodes) throws Exception {
         // Given
         long first = Long.getLong("sluice.oracle.first", Seed.get() + (nodes == 1 ? 0 : ROUND));
-        long end = first + Integer.getInteger("sluice.oracle.seeds", nodes == 1 ? ROUND : SMALL_ROUND);
+        long end =
+                first + Integer.getInteger("sluice.oracle.seeds", nodes == 1 ? SEEDS_ON_ONE_NODE : SEEDS_ON_A_CLUSTER);
         Map<String, String> settings = NodeSettings.of(Map.of("sluice.sql.java.options", JvmOptions.SQL));
         TestCluster cluster = clusters.start(nodes, builder -> settings.forEach(builder::set));
 

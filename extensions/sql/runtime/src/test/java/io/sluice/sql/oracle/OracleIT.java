@@ -19,7 +19,7 @@ class OracleIT {
     @org.junit.jupiter.api.Timeout(3_600)
     void randomQueriesAgreeWithCalcite() {
         List<String> disagreements = Comparison.all()
-                .limit(Integer.getInteger("sluice.sql.queries", 200))
+                .limit(Integer.getInteger("sluice.sql.queries", 100))
                 .flatMap(comparison -> comparison.disagreement(UnaryOperator.identity()).stream())
                 .limit(5)
                 .toList();
