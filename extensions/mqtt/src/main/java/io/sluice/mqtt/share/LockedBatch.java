@@ -20,6 +20,7 @@ import java.util.NavigableMap;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * The records that a member has locked with one request. They lose their locks together, and a partition refuses a whole
@@ -38,17 +39,17 @@ final class LockedBatch {
     private final NavigableMap<Long, Acknowledgement.Type> results = new TreeMap<>();
     private long renewAtMs;
 
-    /** Records that are no message for the group count as accepted. */
-    LockedBatch(ShareGroup group, Deliveries deliveries, long nowMs) {
+    /** @param match null for a record that is no message for the group, which counts as accepted */
+    LockedBatch(ShareKey key, Deliveries deliveries, Function<Record, Message> match, long nowMs) {
         this.partition = deliveries.partition();
-        this.key = new ShareKey(group.name, group.topicId(partition.topic()), partition.partition());
+        this.key = key;
         this.records = deliveries.records().size();
         this.renewalMs = deliveries.lockMs() / 3;
         this.renewAtMs = nowMs + renewalMs;
-        var id = new PartitionId(group.topicId(partition.topic()), partition.partition());
+        var id = new PartitionId(key.topicId(), partition.partition());
         for (int i = 0; i < records; i++) {
             Record record = deliveries.records().get(i);
-            Message message = group.match(partition.topic(), record);
+            Message message = match.apply(record);
             if (message == null) {
                 results.put(record.offset(), Acknowledgement.Type.ACCEPT);
             } else {

@@ -126,7 +126,7 @@ final class Member implements SharedSubscription {
         }
         taking = true;
         worker.take(takeRecords, Worker.MAX_BYTES, ShareRequest.GROUP_LOCK)
-                .thenApplyAsync(found -> found.map(records -> new LockedBatch(group, records, timers.nowMs())), timers)
+                .thenApplyAsync(found -> found.map(group::batch), timers)
                 .whenCompleteAsync(this::taken, subscriber);
     }
 

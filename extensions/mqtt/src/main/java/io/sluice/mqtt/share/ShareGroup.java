@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.share;
 
+import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.subscription.RecordDecoder;
 import io.sluice.actors.subscription.SubscriptionException;
 import io.sluice.cluster.Node;
@@ -10,6 +11,7 @@ import io.sluice.cluster.security.UserText;
 import io.sluice.cluster.security.acl.Access;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
+import io.sluice.cluster.share.queue.Deliveries;
 import io.sluice.cluster.share.queue.Queues;
 import io.sluice.cluster.share.queue.Worker;
 import io.sluice.log.ErrorCode;
@@ -89,10 +91,6 @@ final class ShareGroup {
         return queues.open(name, List.copyOf(topics), false, RecordDecoder.NONE);
     }
 
-    UUID topicId(String topic) {
-        return topicIds.get(topic);
-    }
-
     /**
      * Makes a group that has just started read committed records only. Done earlier, it would start the group before an open
      * transaction, and clients could fill the metadata with the settings of groups that a limit has refused.
@@ -123,8 +121,15 @@ final class ShareGroup {
         }
     }
 
+    LockedBatch batch(Deliveries deliveries) {
+        String topic = deliveries.partition().topic();
+        var key = new ShareKey(name, topicIds.get(topic), deliveries.partition().partition());
+        return new LockedBatch(
+                key, deliveries, record -> match(topic, record), queues.timers().nowMs());
+    }
+
     /** Null if the record does not route back, or does not match the filter. */
-    Message match(String topic, Record record) {
+    private Message match(String topic, Record record) {
         Message message = routes.current().message(topic, record);
         return message != null && filter.matches(message.topic()) ? message : null;
     }
