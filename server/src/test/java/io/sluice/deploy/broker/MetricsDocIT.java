@@ -35,8 +35,8 @@ class MetricsDocIT {
     private static final Pattern ROW = Pattern.compile("^\\| `(sluice\\.[a-z.]+)` \\|", Pattern.MULTILINE);
 
     /** These appear with their first use. */
-    private static final Pattern NOT_ON_A_PLAIN_NODE =
-            Pattern.compile("sluice\\.((connector|mirror|tls|audit|authentication|authorization)\\..*|share\\.lag)");
+    private static final Pattern NOT_ON_A_PLAIN_NODE = Pattern.compile(
+            "sluice\\.((connector|mirror|mqtt|tls|audit|authentication|authorization)\\..*|share\\.lag)");
 
     /** For what is counted by group and partition: of the one topic that there is, the groups' own. */
     private static void commitAnOffset(Node node) {
