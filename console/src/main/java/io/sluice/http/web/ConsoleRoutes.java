@@ -80,6 +80,7 @@ public final class ConsoleRoutes implements HttpApi, Routes {
             "map-drawing.js",
             "map.css",
             "map.js",
+            "mqtt.js",
             "navigation.js",
             "newest.js",
             "node-details.js",

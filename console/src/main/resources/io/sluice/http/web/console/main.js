@@ -24,7 +24,7 @@ const load = async (/** @type {string} */ file) => (loaded[file] = await import(
 
 function made() {
   // the names of groups and subjects may have a question mark, and those of topics may not
-  const [, path, query] = /^(#\/(?:topics|access|transactions)[^?]*|#\/groups(?=\?)|.*)\??(.*)/s.exec(location.hash);
+  const [, path, query] = /^(#\/(?:topics|access|transactions|mqtt)[^?]*|#\/groups(?=\?)|.*)\??(.*)/s.exec(location.hash);
   const [, section, name, ...rest] = path.slice(1).split('/').map(unescaped);
   const address = new URLSearchParams(query);
   if (section === 'topics') return name ? from('topic.js', ({ topic }) => topic(name, address, ...rest)) : from('topics.js', ({ topics }) => topics(address));
@@ -32,6 +32,7 @@ function made() {
   if (section === 'groups') return from('groups.js', ({ group }) => group(name));
   if (section === 'queues') return from('queue.js', ({ queue }) => queue(name));
   if (section === 'transactions') return from('transactions.js', ({ transactions }) => transactions(address));
+  if (section === 'mqtt') return from('mqtt.js', ({ mqttClients }) => mqttClients(address));
   if (section === 'nodes' && name) return from('node.js', ({ node }) => node(name));
   if (section === 'map') return from('map.js', ({ page }) => page(name, rest[0]));
   if (section === 'access') return from('access.js', ({ page }) => page(name, address));

@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.system.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.system.broker.SluiceProcess;
+import io.sluice.testing.ReservedPorts;
+import io.sluice.testing.mqtt.Connect;
+import io.sluice.testing.mqtt.RawMqtt;
+import io.sluice.testing.mqtt.Version;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The console in headless Chromium, for the cases that can share one node without logins. */
+@Tag("browser")
+@Timeout(420)
+class BrowserOneNodeIT {
+    private static final int LEAVING_CHECKS = 10;
+    private static final int MQTT_CHECKS = 4;
+    private static final int TRUCKS = 101;
+
+    private static SluiceProcess node;
+    private static InetSocketAddress mqtt;
+
+    @BeforeAll
+    static void start(@TempDir Path data) throws Exception {
+        mqtt = new InetSocketAddress("127.0.0.1", ReservedPorts.next(1).get(0));
+        node = SluiceProcess.in(data)
+                .option("--mqtt", "127.0.0.1:" + mqtt.getPort())
+                .set("offsets.topic.num.partitions", 1)
+                .set("share.coordinator.state.topic.num.partitions", 1)
+                .start();
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    private static Command.Result run(String script) throws Exception {
+        return BrowserConsoleIT.browser(script, node.http(), BrowserConsoleIT.images())
+                .tryRun("");
+    }
+
+    @Test
+    void aLateResponseLeavesTheUserOnTheNewPage() throws Exception {
+        Command.Result result = run("leaving.cjs");
+
+        assertThat(result.lines()).as("%s", result).hasSize(LEAVING_CHECKS).allMatch(line -> line.startsWith("ok "));
+    }
+
+    @Test
+    void mqttClientsAreListedAndASessionIsEnded() throws Exception {
+        // Given more than a page of offline sessions, and a connected one whose id is markup
+        for (int i = 0; i < TRUCKS; i++) {
+            try (RawMqtt truck = RawMqtt.open(mqtt, Version.V3_1_1)) {
+                truck.connect(Connect.client("truck/" + (100 + i)).persistent()).disconnect();
+            }
+        }
+        try (RawMqtt connected = RawMqtt.open(mqtt, Version.V5)) {
+            connected.connect(Connect.client("<img src=x>/..").keepAlive(0));
+
+            // When
+            Command.Result result = run("mqtt.cjs");
+
+            // Then
+            assertThat(result.lines()).as("%s", result).hasSize(MQTT_CHECKS).allMatch(line -> line.startsWith("ok "));
+        }
+    }
+}
