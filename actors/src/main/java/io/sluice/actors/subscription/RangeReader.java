@@ -18,6 +18,14 @@ public final class RangeReader {
     /** Lookups for one read: five seconds. */
     private static final int MAX_ATTEMPTS = 100;
 
+    /**
+     * The result of one read.
+     *
+     * @param batches at least one; the first covers the requested offset
+     * @param deleted whether the offset is below the start of the log, where the only, empty batch then ends
+     */
+    public record Range(List<DecodedBatch> batches, boolean deleted) {}
+
     private record Recent(int leaderEpoch, List<DecodedBatch> batches) {}
 
     private final SubscriptionEngine engine;
@@ -46,7 +54,18 @@ public final class RangeReader {
                 }
             }
         }
-        return CompletableFuture.completedFuture(0).thenCompose(attempt -> read(offset, attempt));
+        int epoch = leader().epoch();
+        return from(offset, Isolation.READ_UNCOMMITTED).thenApply(range -> {
+            if (!range.deleted()) {
+                recent = new SoftReference<>(new Recent(epoch, range.batches()));
+            }
+            return range.batches().get(0);
+        });
+    }
+
+    /** All batches of one read, which this reader does not keep. Fails with a {@link SubscriptionException}. */
+    public CompletableFuture<Range> from(long offset, Isolation isolation) {
+        return CompletableFuture.completedFuture(0).thenCompose(attempt -> read(offset, isolation, attempt));
     }
 
     /** Like {@link #batchAt}, but the records have passed a decoder, and may be only some of their batch. */
@@ -63,11 +82,10 @@ public final class RangeReader {
         recent.clear();
     }
 
-    private CompletionStage<DecodedBatch> read(long offset, int attempt) {
-        PartitionDirectory.Leader leader = leader();
-        ReaderSource source = source(leader, offset, attempt == 0);
+    private CompletionStage<Range> read(long offset, Isolation isolation, int attempt) {
+        ReaderSource source = source(leader(), offset, isolation, attempt == 0);
         if (source == null) {
-            return retry(offset, attempt);
+            return retry(offset, isolation, attempt);
         }
         PartitionReader reader = source.open();
         // The first attempt may read a follower. The leader may still have what is deleted or damaged there.
@@ -79,8 +97,8 @@ public final class RangeReader {
                         : CompletableFuture.failedFuture(failure))
                 .thenCompose(read -> {
                     if (fromLeader && read instanceof PartitionRead.BelowStart deleted) {
-                        return CompletableFuture.completedFuture(
-                                new DecodedBatch(offset, deleted.logStartOffset(), List.of(), 0));
+                        return CompletableFuture.completedFuture(new Range(
+                                List.of(new DecodedBatch(offset, deleted.logStartOffset(), List.of(), 0)), true));
                     }
                     if (read instanceof PartitionRead.Downloading && attempt == MAX_ATTEMPTS) {
                         throw new SubscriptionException(
@@ -95,38 +113,37 @@ public final class RangeReader {
                     }
                     if (read instanceof PartitionRead.Batches found
                             && !found.batches().isEmpty()) {
-                        recent = new SoftReference<>(new Recent(leader.epoch(), found.batches()));
-                        return CompletableFuture.completedFuture(found.batches().get(0));
+                        return CompletableFuture.completedFuture(new Range(found.batches(), false));
                     }
-                    return retry(offset, attempt);
+                    return retry(offset, isolation, attempt);
                 });
     }
 
-    private ReaderSource source(PartitionDirectory.Leader leader, long offset, boolean followerWillDo) {
+    private ReaderSource source(
+            PartitionDirectory.Leader leader, long offset, Isolation isolation, boolean followerWillDo) {
         PartitionHandle handle =
                 engine.directory().handle(partition.topicId(), partition.name().partition());
         // The leader has downloaded the tiered records that it has locked. A follower would download them again.
         if (handle != null && (handle.leads() || (followerWillDo && !isOnlyInStore(handle.view(), offset)))) {
-            return engine.local(partition, Isolation.READ_UNCOMMITTED);
+            return engine.local(partition, isolation);
         }
-        return leader.broker() == SubscriptionException.NO_BROKER
-                ? null
-                : engine.remote(partition, Isolation.READ_UNCOMMITTED, leader);
+        return leader.broker() == SubscriptionException.NO_BROKER ? null : engine.remote(partition, isolation, leader);
     }
 
     private static boolean isOnlyInStore(LogView view, long offset) {
         return view.tier().isTiered() && offset < view.localStartOffset();
     }
 
-    private CompletionStage<DecodedBatch> retry(long offset, int attempt) {
+    private CompletionStage<Range> retry(long offset, Isolation isolation, int attempt) {
         if (attempt == MAX_ATTEMPTS) {
             throw new SubscriptionException(
                     SubscriptionException.Code.LEADER_NOT_AVAILABLE,
                     "no replica of " + partition.name() + " can serve offset " + offset);
         }
         return attempt == 0
-                ? read(offset, 1)
-                : CompletableFuture.completedFuture(attempt + 1).thenComposeAsync(next -> read(offset, next), later);
+                ? read(offset, isolation, 1)
+                : CompletableFuture.completedFuture(attempt + 1)
+                        .thenComposeAsync(next -> read(offset, isolation, next), later);
     }
 
     private PartitionDirectory.Leader leader() {

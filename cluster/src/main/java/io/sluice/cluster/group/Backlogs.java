@@ -62,6 +62,25 @@ public final class Backlogs {
                                 : null);
     }
 
+    /**
+     * The last stable offset. Null where nobody can tell, which includes a new leader that does not yet know how much of its
+     * log is committed; never fails.
+     */
+    public CompletableFuture<Long> stableEnd(String topic, int partition) {
+        ReplicaKey key = key(topic, partition);
+        if (key == null) {
+            return CompletableFuture.completedFuture(null);
+        }
+        PartitionHandle here = led(key);
+        if (here != null) {
+            LogView view = here.view();
+            boolean known = !here.isClosed() && here.knowsWhatIsCommitted(view);
+            return CompletableFuture.completedFuture(known ? view.lastStableOffset() : null);
+        }
+        return ask(key, new RemoteLogs.Read(key, Bound.LAST_STABLE_OFFSET, RemoteLogs.Read.COMMITTED_END, 0))
+                .thenApply(answer -> isTold(answer) ? answer.endOffset() : null);
+    }
+
     /** What is there from an offset on, and since when. Null where nobody can tell; never fails. */
     public CompletableFuture<Backlog> from(String topic, int partition, long offset) {
         ReplicaKey key = key(topic, partition);
