@@ -1,0 +1,331 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.mqtt.feed;
+
+import io.sluice.actors.subscription.SubscriptionEvent;
+import io.sluice.cluster.security.UserText;
+import io.sluice.log.batch.Record;
+import io.sluice.mqtt.feed.Feed.Subscriber;
+import io.sluice.mqtt.message.FilterTree;
+import io.sluice.mqtt.message.TopicFilter;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Passes the records of the routed partitions to the table of retained messages and to the subscribers whose filters match.
+ * It has no clock, thread or disk, and is not thread-safe.
+ *
+ * <p>The position passes a message only when the table has it and its offers are queued at the executors.
+ */
+final class FeedCore {
+    private static final Logger LOG = LoggerFactory.getLogger(FeedCore.class);
+    private static final String RETAIN_HEADER = "mqtt.retain";
+    private static final long WARNING_INTERVAL_MS = 60_000;
+
+    /** What the core needs done. No method may call the core before it returns. */
+    interface Ports {
+        /** Leads to calls of {@link #accept}, which cover every offset from this one on. */
+        void read(PartitionId partition, String topic, long offset);
+
+        void stopReading(PartitionId partition);
+
+        /** Leads to a call of {@link #answered}. */
+        void askEnd(PartitionId partition, String topic);
+
+        /** Leads to a call of {@link #pump}. Called on any thread. */
+        void wake();
+    }
+
+    /** See {@link Feed#change}. */
+    record Change(
+            Subscriber subscriber,
+            List<TopicFilter> added,
+            List<TopicFilter> removed,
+            boolean catchUp,
+            Consumer<Map<PartitionId, Long>> changed) {}
+
+    private static final class Queued {
+        final Change change;
+        boolean ready;
+
+        Queued(Change change) {
+            this.change = change;
+        }
+    }
+
+    private static final class Member {
+        final Subscriber subscriber;
+        final Set<TopicFilter> filters = new HashSet<>(2);
+        final Queue<Queued> changes = new ArrayDeque<>(1);
+        long lastMessage;
+
+        Member(Subscriber subscriber) {
+            this.subscriber = subscriber;
+        }
+    }
+
+    private static final class Unread {
+        final PartitionId partition;
+        final List<Record> records;
+        final long nextOffset;
+        final Runnable done;
+        int index;
+
+        Unread(PartitionId partition, List<Record> records, long nextOffset, Runnable done) {
+            this.partition = partition;
+            this.records = records;
+            this.nextOffset = nextOffset;
+            this.done = done;
+        }
+    }
+
+    private final Ports ports;
+    private final RetainedTable table;
+    private final FeedPositions positions;
+    private final FeedMeters meters;
+    private final Deliveries deliveries;
+    private final CatchUp catchUp;
+    private final FilterTree<Member> tree = new FilterTree<>();
+    private final Map<Subscriber, Member> members = new HashMap<>();
+    private final Queue<Unread> unread = new ArrayDeque<>();
+    private final Set<PartitionId> reading = new HashSet<>();
+    private Routing routing;
+    /** Null until the table is loaded. */
+    private Map<PartitionId, Long> origins;
+    /** The positions before a partition last left. One that is routed again at once must not repeat its offsets. */
+    private Map<PartitionId, Long> former = Map.of();
+
+    private long messages;
+    private String droppedTopic;
+    private long warnAtMs = Long.MIN_VALUE;
+
+    FeedCore(Ports ports, Routing routing, RetainedTable table, FeedPositions positions, FeedMeters meters) {
+        this.ports = ports;
+        this.routing = routing;
+        this.table = table;
+        this.positions = positions;
+        this.meters = meters;
+        this.deliveries = new Deliveries(meters.waitingBytes, ports::wake);
+        this.catchUp = new CatchUp(
+                partition -> ports.askEnd(partition, this.routing.topicOf(partition)),
+                partition -> this.routing.topicOf(partition) == null ? Long.MAX_VALUE : positions.of(partition),
+                meters.catchUpTimeouts);
+    }
+
+    // partitions
+
+    void route(Routing next) {
+        if (!next.equals(routing)) {
+            routing = next;
+            if (origins != null) {
+                purge();
+                adjustReaders();
+            }
+        }
+    }
+
+    /** The first checkpoint is the one that was loaded with the table. Partitions of later ones are read from their origins. */
+    void follow(Checkpoint checkpoint) {
+        Map<PartitionId, Long> before = origins;
+        Map<PartitionId, Long> after = new HashMap<>();
+        checkpoint.partitions().forEach((partition, progress) -> after.put(partition, progress.origin()));
+        if (after.equals(before)) {
+            return;
+        }
+        origins = after;
+        if (before == null) {
+            purge();
+        } else if (!after.entrySet().containsAll(before.entrySet())) {
+            former = positions.snapshot();
+            purge();
+        }
+        Map<PartitionId, Long> starts = new HashMap<>();
+        checkpoint.partitions().forEach((partition, progress) -> {
+            if (before == null) {
+                starts.put(partition, progress.position());
+            } else if (after.get(partition).equals(before.get(partition))) {
+                starts.put(partition, positions.of(partition));
+            } else {
+                stopReading(partition);
+                starts.put(partition, Math.max(progress.origin(), former.getOrDefault(partition, 0L)));
+            }
+        });
+        positions.replace(after, starts);
+        adjustReaders();
+        starts.keySet().forEach(catchUp::moved);
+    }
+
+    private void purge() {
+        table.keepOnly(stored -> stored.offset() >= origins.getOrDefault(stored.partition(), Long.MAX_VALUE)
+                && routing.routesBack(stored));
+    }
+
+    private void adjustReaders() {
+        for (PartitionId partition : List.copyOf(reading)) {
+            if (!origins.containsKey(partition) || routing.topicOf(partition) == null) {
+                stopReading(partition);
+            }
+        }
+        for (PartitionId partition : origins.keySet()) {
+            String topic = routing.topicOf(partition);
+            if (topic != null && reading.add(partition)) {
+                ports.read(partition, topic, positions.of(partition));
+            }
+        }
+    }
+
+    private void stopReading(PartitionId partition) {
+        if (reading.remove(partition)) {
+            ports.stopReading(partition);
+            unread.removeIf(batch -> batch.partition.equals(partition));
+        }
+    }
+
+    // records
+
+    /** @param done called when the event has been passed on, unless its reader is stopped first */
+    void accept(PartitionId partition, SubscriptionEvent event, Runnable done) {
+        if (event instanceof SubscriptionEvent.Gap gap) {
+            meters.gaps.increment();
+            LOG.warn(
+                    "Records were deleted before MQTT could deliver them partition={}-{} from={} to={}",
+                    gap.topic(),
+                    gap.partition(),
+                    gap.fromOffset(),
+                    gap.toOffset());
+        }
+        List<Record> records = event instanceof SubscriptionEvent.Records found ? found.records() : List.of();
+        unread.add(new Unread(partition, records, event.nextOffset(), done));
+        pump();
+    }
+
+    void pump() {
+        while (!unread.isEmpty() && !deliveries.isFull()) {
+            Unread batch = unread.peek();
+            while (batch.index < batch.records.size() && !deliveries.isRoundFull()) {
+                pass(batch.partition, batch.records.get(batch.index++));
+            }
+            deliveries.flush();
+            if (batch.index < batch.records.size()) {
+                positions.move(batch.partition, batch.records.get(batch.index).offset());
+            } else {
+                positions.move(batch.partition, batch.nextOffset);
+                unread.remove().done.run();
+            }
+            catchUp.moved(batch.partition);
+        }
+    }
+
+    private void pass(PartitionId partition, Record record) {
+        if (tree.isEmpty() && !mayBeRetained(record)) {
+            return;
+        }
+        StoredMessage stored = routing.message(partition, record);
+        if (stored == null) {
+            meters.unroutable.increment();
+            return;
+        }
+        if (stored.message().retain() && !table.apply(stored)) {
+            meters.retainedDropped.increment();
+            droppedTopic = stored.message().topic();
+        }
+        long number = ++messages;
+        tree.match(stored.message().topic(), member -> {
+            if (member.lastMessage != number) {
+                member.lastMessage = number;
+                deliveries.add(member.subscriber, stored);
+            }
+        });
+    }
+
+    private static boolean mayBeRetained(Record record) {
+        for (Record.Header header : record.headers()) {
+            if (RETAIN_HEADER.equals(header.key())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    // subscribers
+
+    void change(Change change, long nowMs) {
+        Member member = members.computeIfAbsent(change.subscriber(), Member::new);
+        Queued queued = new Queued(change);
+        member.changes.add(queued);
+        meters.waitingChanges.increment();
+        catchUp.await(change.catchUp() ? partitionsOf(change) : Set.of(), nowMs, () -> {
+            queued.ready = true;
+            while (!member.changes.isEmpty() && member.changes.peek().ready) {
+                apply(member, member.changes.remove().change);
+            }
+        });
+    }
+
+    private Set<PartitionId> partitionsOf(Change change) {
+        Set<String> topics = new HashSet<>();
+        change.added().forEach(filter -> topics.addAll(routing.routes().topicsOf(filter)));
+        change.removed().forEach(filter -> topics.addAll(routing.routes().topicsOf(filter)));
+        Set<PartitionId> partitions = new HashSet<>();
+        topics.forEach(topic -> partitions.addAll(routing.partitionsOf(topic)));
+        return partitions;
+    }
+
+    private void apply(Member member, Change change) {
+        meters.waitingChanges.decrement();
+        for (TopicFilter filter : change.removed()) {
+            if (member.filters.remove(filter)) {
+                tree.remove(filter, member);
+            }
+        }
+        for (TopicFilter filter : change.added()) {
+            if (member.filters.add(filter)) {
+                tree.add(filter, member);
+            }
+        }
+        if (member.filters.isEmpty() && member.changes.isEmpty()) {
+            members.remove(member.subscriber);
+        }
+        Map<PartitionId, Long> from = positions.snapshot();
+        Deliveries.execute(member.subscriber.executor(), () -> change.changed().accept(from));
+    }
+
+    void leave(Subscriber subscriber) {
+        Member member = members.remove(subscriber);
+        if (member != null) {
+            member.filters.forEach(filter -> tree.remove(filter, member));
+            meters.waitingChanges.add(-member.changes.size());
+            member.changes.clear();
+        }
+    }
+
+    /** @param end null if nobody could tell */
+    void answered(PartitionId partition, Long end) {
+        catchUp.answered(partition, routing.topicOf(partition) == null ? Long.valueOf(0) : end);
+    }
+
+    /**
+     * @param nowMs of a steady clock
+     * @param wallMs comparable with the timestamps of records
+     */
+    void tick(long nowMs, long wallMs) {
+        catchUp.tick(nowMs);
+        table.expire(wallMs);
+        if (droppedTopic != null && nowMs >= warnAtMs) {
+            LOG.warn(
+                    "MQTT messages were not retained, because they are too large or the table has reached twice"
+                            + " sluice.mqtt.retained.bytes topic={} total={}",
+                    UserText.quoted(droppedTopic),
+                    meters.retainedDropped.sum());
+            droppedTopic = null;
+            warnAtMs = nowMs + WARNING_INTERVAL_MS;
+        }
+    }
+}
