@@ -70,7 +70,7 @@ public record AppendOutcome(long baseOffset, boolean duplicate, ProduceException
             // written so long ago that nobody knows the offsets any more
             return new AppendOutcome(-1, true, null);
         }
-        return refused(new ProduceException(rejected.error(), rejected.message()));
+        return refused(new ProduceException(rejected.error(), rejected.message(), rejected.recordErrors()));
     }
 
     public static AppendOutcome refused(ProduceException failure) {

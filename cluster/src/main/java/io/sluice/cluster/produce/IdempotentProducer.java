@@ -25,10 +25,12 @@ public record IdempotentProducer(String name, long sequence, Principal owner) im
     /** The largest number that JavaScript counts exactly to. */
     public static final long SEQUENCE_MAX = (1L << 53) - 1;
 
+    /** Begins the name of a producer that never uses a number for two records. */
+    public static final String SINGLE_RUN_PREFIX = "sluice-single-run-";
+
     static final short EPOCH = 0;
 
     private static final int NAME_MAX = 200;
-    private static final String SINGLE_RUN_PREFIX = "sluice-single-run-";
     private static final String OWNED_DOMAIN = "sluice owned producer ";
     private static final String DOMAIN = "sluice producer ";
 

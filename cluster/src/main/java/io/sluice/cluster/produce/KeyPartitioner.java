@@ -5,14 +5,14 @@ package io.sluice.cluster.produce;
  * The partition of a key, as Kafka's own clients choose it, so that records of one key meet whoever has sent them: MurmurHash2 (Austin Appleby, in the public
  * domain) with a fixed seed, without its sign, modulo the number of partitions.
  */
-final class KeyPartitioner {
+public final class KeyPartitioner {
     private static final int SEED = 0x9747b28c;
     private static final int M = 0x5bd1e995;
     private static final int R = 24;
 
     private KeyPartitioner() {}
 
-    static int of(byte[] key, int partitions) {
+    public static int of(byte[] key, int partitions) {
         return (hash(key) & Integer.MAX_VALUE) % partitions;
     }
 

@@ -3,10 +3,8 @@ package io.sluice.cluster.produce;
 
 import akka.NotUsed;
 import akka.actor.typed.ActorSystem;
-import akka.pattern.Patterns;
 import akka.stream.javadsl.Flow;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,15 +29,6 @@ public final class ProducerStream {
     /** Of records as they are in a batch, about. One record more always fits. */
     public static final int BATCH_BYTES_MAX = 1 << 20;
 
-    /** How long a partition may refuse records for now: it has no leader, or too few replicas. */
-    private static final Duration GIVE_UP_AFTER = Duration.ofMinutes(2);
-
-    /** For the replicas to have a batch, at each try. */
-    private static final int TIMEOUT_MS = 30_000;
-
-    private static final Duration WAIT_MIN = Duration.ofMillis(20);
-    private static final Duration WAIT_MAX = Duration.ofSeconds(1);
-
     private final RecordProducer producer;
     private final Supplier<TopicInfo> topic;
     private final ActorSystem<?> system;
@@ -47,13 +36,6 @@ public final class ProducerStream {
     private final String name = "in-process-" + UUID.randomUUID();
     private long sequence;
     private int turn;
-
-    /**
-     * A batch never changes, so that the partitions recognise a retry.
-     *
-     * @param keyless the partition of records without a key; batches take turns with the partitions
-     */
-    private record Batch(List<ProducerRecord> records, long sequence, int keyless, long giveUpMs) {}
 
     private ProducerStream(
             RecordProducer producer, Supplier<TopicInfo> topic, ActorSystem<?> system, InstantSource clock) {
@@ -82,7 +64,7 @@ public final class ProducerStream {
                         ProducerRecord::sizeMax,
                         first -> add(new ArrayList<>(), first),
                         ProducerStream::add)
-                .mapAsync(1, records -> append(batch(records), WAIT_MIN))
+                .mapAsync(1, this::append)
                 .mapError(CompletionException.class, CompletionException::getCause)
                 .mapConcat(results -> results);
     }
@@ -92,39 +74,19 @@ public final class ProducerStream {
         return records;
     }
 
-    private Batch batch(List<ProducerRecord> records) {
-        long first = sequence;
+    private CompletionStage<List<RecordResult>> append(List<ProducerRecord> records) {
+        var named = new IdempotentProducer(name, sequence);
         sequence += records.size();
+        // Batches take turns with the partitions for their records without a key.
         int keyless = Math.floorMod(turn++, topic.get().partitions().size());
-        return new Batch(records, first, keyless, clock.millis() + GIVE_UP_AFTER.toMillis());
-    }
-
-    private CompletionStage<List<RecordResult>> append(Batch batch, Duration wait) {
-        try {
-            ProduceRequest request = producer.prepare(
-                    topic.get(), batch.records(), new IdempotentProducer(name, batch.sequence()), batch.keyless());
-            return request.send(Acks.ALL, TIMEOUT_MS).thenCompose(done -> answered(batch, request.results(), wait));
-        } catch (ProduceException refused) {
-            return retry(batch, refused, wait);
-        }
-    }
-
-    private CompletionStage<List<RecordResult>> answered(Batch batch, List<RecordResult> results, Duration wait) {
-        ProduceException worst = null;
-        for (RecordResult result : results) {
-            if (result.failure() != null && (worst == null || worst.isRetriable())) {
-                worst = result.failure();
-            }
-        }
-        return worst == null ? CompletableFuture.completedFuture(results) : retry(batch, worst, wait);
-    }
-
-    private CompletionStage<List<RecordResult>> retry(Batch batch, ProduceException failure, Duration wait) {
-        if (!failure.isRetriable() || clock.millis() + wait.toMillis() > batch.giveUpMs()) {
-            return CompletableFuture.failedFuture(failure);
-        }
-        Duration twice = wait.multipliedBy(2);
-        Duration next = twice.compareTo(WAIT_MAX) < 0 ? twice : WAIT_MAX;
-        return Patterns.after(wait, system, () -> append(batch, next));
+        return new RetriedAppend(
+                        () -> producer.prepare(topic.get(), records, named, keyless),
+                        RetriedAppend.GIVE_UP_AFTER,
+                        system,
+                        clock)
+                .start()
+                .thenCompose(outcome -> outcome.failure() == null
+                        ? CompletableFuture.completedFuture(outcome.results())
+                        : CompletableFuture.failedFuture(outcome.failure()));
     }
 }

@@ -143,6 +143,18 @@ public final class RecordProducer {
                 clock.millis());
     }
 
+    /** For records that name one partition. They are never cut into batches, so a retry is the same even if the topic's limit changes. */
+    ProduceRequest prepareOneBatch(TopicInfo topic, List<ProducerRecord> records, IdempotentProducer producer) {
+        return ProduceRequest.of(
+                partition -> ProduceRequest.Writer.of(leaders.of(topic, partition)),
+                topic,
+                records,
+                producer,
+                0,
+                Long.MAX_VALUE,
+                clock.millis());
+    }
+
     private ProduceRequest.Writer writer(TopicInfo topic, int partition, IdempotentProducer named) {
         if (!named.mayRestart()) {
             return ProduceRequest.Writer.of(leaders.of(topic, partition));

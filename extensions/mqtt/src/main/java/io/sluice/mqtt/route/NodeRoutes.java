@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +31,7 @@ public final class NodeRoutes {
 
     private final Node node;
     private final Map<String, CompletableFuture<Void>> creations = new ConcurrentHashMap<>();
+    private final AtomicReference<String> lastFailure = new AtomicReference<>();
     private volatile Parsed parsed = new Parsed(null, "", Routes.parse(""));
 
     public NodeRoutes(Node node) {
@@ -96,18 +98,22 @@ public final class NodeRoutes {
                     if (node.metadata().topic(sluiceTopic).isPresent()) {
                         created.complete(null);
                     } else {
-                        created.completeExceptionally(failure(results.get(0)));
+                        ProduceException failure = failure(results.get(0));
+                        if (!failure.getMessage().equals(lastFailure.getAndSet(failure.getMessage()))) {
+                            LOG.warn("MQTT needs a topic. {}", failure.getMessage());
+                        }
+                        created.completeExceptionally(failure);
                     }
                 });
         return created;
     }
 
-    /** The default topic has one partition, which keeps the order across MQTT topics. */
+    /** One partition keeps the order across MQTT topics. Whoever needs more creates the topic beforehand. */
     private NewTopic newTopic(String name) {
         MetadataImage image = node.metadata();
         int brokers = image.brokers().size() - image.draining().size();
         short replicas = (short) Math.max(1, Math.min(REPLICAS_MAX, brokers));
-        return new NewTopic(name, name.equals(Routes.DEFAULT_TOPIC) ? 1 : -1, replicas, List.of(), Map.of());
+        return new NewTopic(name, 1, replicas, List.of(), Map.of());
     }
 
     private static ProduceException failure(TopicResult result) {
