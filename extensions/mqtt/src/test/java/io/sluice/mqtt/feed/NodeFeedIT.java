@@ -1,0 +1,323 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.mqtt.feed;
+
+import static io.sluice.mqtt.feed.Samples.filters;
+import static io.sluice.mqtt.feed.Samples.message;
+import static io.sluice.mqtt.feed.Samples.text;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import akka.actor.typed.Behavior;
+import akka.stream.javadsl.Sink;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.actors.subscription.StartPosition;
+import io.sluice.actors.subscription.SubscriptionEvent;
+import io.sluice.actors.subscription.SubscriptionRequest;
+import io.sluice.actors.transaction.TransactionRequest;
+import io.sluice.actors.transaction.TransactionResponse;
+import io.sluice.cluster.Node;
+import io.sluice.cluster.SluiceNode;
+import io.sluice.cluster.metadata.Controller;
+import io.sluice.cluster.metadata.InternalTopic;
+import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
+import io.sluice.cluster.produce.Acks;
+import io.sluice.cluster.produce.ProducerIdentity;
+import io.sluice.cluster.produce.ProducerRecord;
+import io.sluice.cluster.produce.TransactionalProducer;
+import io.sluice.cluster.service.Service;
+import io.sluice.cluster.service.ServiceContext;
+import io.sluice.log.ErrorCode;
+import io.sluice.log.batch.Record;
+import io.sluice.mqtt.MqttLimits;
+import io.sluice.mqtt.feed.Checkpoint.Progress;
+import io.sluice.mqtt.feed.Feed.Subscriber;
+import io.sluice.mqtt.feed.MessageLog.Chunk;
+import io.sluice.mqtt.message.TopicFilter;
+import io.sluice.mqtt.route.NodeRoutes;
+import io.sluice.testing.Patience;
+import io.sluice.testing.node.Nodes;
+import io.sluice.testing.node.Readiness;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The feed of one node. Each test has its own topic, whose name is also the first level of its MQTT topics. */
+class NodeFeedIT {
+    private static final int TIMEOUT_MS = (int) Patience.WITHIN.toMillis();
+    private static final String ROUTES = "old/#=old,atomic/#=atomic,again/#=again,grown/#=grown,cut/#=cut,kept/#=kept";
+
+    @TempDir
+    static Path data;
+
+    private static SluiceNode node;
+    private static NodeFeed feed;
+    private static NodeRoutes routes;
+    private static ServiceContext context;
+    private static MeterRegistry meters;
+
+    private static final class FeedService implements Service {
+        @Override
+        public List<InternalTopic> topics() {
+            return List.of(NodeFeed.TOPIC);
+        }
+
+        @Override
+        public Instance open(Node opened, ServiceContext given) {
+            context = given;
+            routes = new NodeRoutes(opened);
+            feed = new NodeFeed(opened, given, routes, MqttLimits.of(opened.settings()));
+            return new Instance() {
+                @Override
+                public Optional<Behavior<Void>> at(PartitionHandle leader) {
+                    return feed.at(leader);
+                }
+
+                @Override
+                public void started(Scheduler scheduler) {
+                    feed.started(scheduler);
+                }
+            };
+        }
+    }
+
+    private static final class Client implements Subscriber {
+        private static final Executor DIRECT = Runnable::run;
+        final List<String> payloads = new CopyOnWriteArrayList<>();
+
+        Client(String filter) {
+            CompletableFuture<Map<PartitionId, Long>> changed = new CompletableFuture<>();
+            feed.change(this, filters(filter), List.of(), true, changed::complete);
+            Nodes.await(changed);
+        }
+
+        @Override
+        public Executor executor() {
+            return DIRECT;
+        }
+
+        @Override
+        public void offer(StoredMessage message) {
+            payloads.add(text(message));
+        }
+
+        List<String> until(String last) {
+            await().until(() -> payloads.contains(last));
+            return payloads;
+        }
+    }
+
+    private static void open() {
+        meters = new SimpleMeterRegistry();
+        node = Nodes.start(Nodes.options(data, Map.of(NodeRoutes.SETTING, ROUTES, "num.partitions", "1"))
+                .withServices(List.of(new FeedService()))
+                .withMetrics(meters));
+    }
+
+    @BeforeAll
+    static void start() {
+        open();
+        create("old");
+        publish("old/1", "history");
+        assertThat(node.metadata().topics()).doesNotContainKeys("mqtt", NodeFeed.TOPIC.topic());
+        Nodes.await(feed.start());
+    }
+
+    @AfterAll
+    static void stop() {
+        Nodes.stop(List.of(node));
+    }
+
+    private static PartitionId create(String topic) {
+        Nodes.await(routes.create(topic));
+        Readiness.awaitTopic(List.of(node), topic);
+        return partition(topic);
+    }
+
+    private static PartitionId partition(String topic) {
+        return new PartitionId(node.metadata().topic(topic).orElseThrow().id(), 0);
+    }
+
+    private static void publish(String mqttTopic, String payload) {
+        write(mqttTopic, payload, 0, ProducerRecord.NOW, null);
+    }
+
+    private static void write(
+            String mqttTopic, String payload, int partition, long timestampMs, ProducerIdentity producer) {
+        ProducerRecord made = routes.current()
+                .record(message(mqttTopic, payload, true), routes.current().target(mqttTopic));
+        var record = new ProducerRecord(partition, timestampMs, made.key(), made.value(), made.headers());
+        TopicInfo topic = node.metadata()
+                .topic(mqttTopic.substring(0, mqttTopic.indexOf('/')))
+                .orElseThrow();
+        Nodes.await(node.producer().prepare(topic, List.of(record), producer).send(Acks.ALL, TIMEOUT_MS));
+    }
+
+    private static void route(String value) {
+        var op = new Controller.ConfigOp(NodeRoutes.SETTING, Controller.Operation.SET, value);
+        var change = new Controller.ConfigChange(Controller.ResourceType.BROKER, "", false, List.of(op));
+        assertThat(Nodes.await(node.controller().alterConfigs(List.of(change), false)))
+                .allMatch(result -> result.error() == ErrorCode.NONE);
+    }
+
+    private static <R extends TransactionResponse> R ask(TransactionRequest<R> request) {
+        return await().until(
+                        () -> Nodes.await(node.transactionAccess().ask(request, TIMEOUT_MS)),
+                        response -> response.error() == ErrorCode.NONE);
+    }
+
+    private static void deleteRecords(PartitionId partition, long before) {
+        CompletableFuture<ErrorCode> deleted = new CompletableFuture<>();
+        node.leader(partition.topicId(), 0).deleteRecords(before, (error, start) -> deleted.complete(error));
+        assertThat(Nodes.await(deleted)).isEqualTo(ErrorCode.NONE);
+    }
+
+    private static void awaitCheckpoint(PartitionId partition, long position) {
+        Nodes.await(node.subscriptions()
+                .subscribe(SubscriptionRequest.of(StartPosition.earliest(), NodeFeed.TOPIC.topic()))
+                .mapConcat(
+                        event -> event instanceof SubscriptionEvent.Records found ? found.records() : List.<Record>of())
+                .filter(record ->
+                        new RetainedRecords().read(record.key(), record.value()) instanceof Checkpoint checkpoint
+                                && new Progress(0, position)
+                                        .equals(checkpoint.partitions().get(partition)))
+                .runWith(Sink.head(), context.system()));
+    }
+
+    @Test
+    void whatWasWrittenBeforeTheFirstUseIsNoMessage() {
+        Client client = new Client("old/#");
+
+        publish("old/2", "new");
+
+        assertThat(client.until("new")).containsExactly("new");
+        assertThat(feed.retained("old/1")).isNull();
+        assertThat(feed.origin(partition("old"))).isOne();
+        assertThat(feed.positions()).containsKey(partition("mqtt"));
+    }
+
+    @Test
+    void abortedRecordsAreNeitherOfferedNorRetainedNorRead() {
+        PartitionId partition = create("atomic");
+        Client client = new Client("atomic/#");
+        var id = ask(new TransactionRequest.Init("writer", TIMEOUT_MS, -1, (short) -1));
+        ask(new TransactionRequest.Add(
+                "writer",
+                id.producerId(),
+                id.producerEpoch(),
+                List.of(node.leader(partition.topicId(), 0).partition()),
+                false));
+        write(
+                "atomic/1",
+                "aborted",
+                0,
+                ProducerRecord.NOW,
+                new TransactionalProducer("writer", id.producerId(), id.producerEpoch()));
+        publish("atomic/2", "plain");
+
+        ask(new TransactionRequest.End("writer", id.producerId(), id.producerEpoch(), false, false));
+
+        assertThat(client.until("plain")).containsExactly("plain");
+        assertThat(feed.retained("atomic/1")).isNull();
+        assertThat(Nodes.await(feed.read(partition, 0)).messages())
+                .map(Samples::text)
+                .containsExactly("plain");
+    }
+
+    @Test
+    void aTopicThatIsCreatedAgainIsReadFromItsStart() {
+        Client client = new Client("again/#");
+        PartitionId first = create("again");
+        publish("again/1", "first");
+        client.until("first");
+
+        Nodes.await(node.controller().deleteTopics(List.of(first.topicId()), TIMEOUT_MS));
+        PartitionId second = create("again");
+        publish("again/2", "second");
+
+        assertThat(client.until("second")).containsExactly("first", "second");
+        assertThat(feed.retained("again/1")).isNull();
+        assertThat(feed.positions()).containsKey(second).doesNotContainKey(first);
+        assertThat(Nodes.await(feed.read(first, 0))).isEqualTo(new Chunk(List.of(), Long.MAX_VALUE, false));
+    }
+
+    @Test
+    void aNewPartitionIsReadFromItsStart() {
+        create("grown");
+        Client client = new Client("grown/#");
+
+        Nodes.await(node.controller()
+                .createPartitions(List.of(new Controller.NewPartitions("grown", 2, List.of())), false, TIMEOUT_MS));
+        write("grown/1", "early", 1, 1, null);
+
+        assertThat(client.until("early")).containsExactly("early");
+    }
+
+    @Test
+    void aTopicIsReadOnlyWhileItIsRouted() {
+        PartitionId partition = create("late");
+        Client client = new Client("late/#");
+        write("late/1", "history", 0, 1, null);
+
+        route(ROUTES + ",late/#=late");
+        write("late/2", "routed", 0, context.options().clock().millis() + TIMEOUT_MS, null);
+
+        assertThat(client.until("routed")).containsExactly("routed");
+        assertThat(text(feed.retained("late/2"))).isEqualTo("routed");
+        route(ROUTES);
+        await().until(() -> !feed.positions().containsKey(partition));
+        assertThat(feed.retained("late/2")).isNull();
+        assertThat(Nodes.await(feed.read(partition, 1)).next()).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    void aReadReportsDeletedOffsets() {
+        PartitionId partition = create("cut");
+        Client client = new Client("cut/#");
+        List.of("0", "1", "2", "3").forEach(payload -> publish("cut/1", payload));
+        client.until("3");
+
+        deleteRecords(partition, 2);
+
+        assertThat(Nodes.await(feed.read(partition, 0))).isEqualTo(new Chunk(List.of(), 2, true));
+        assertThat(Nodes.await(feed.read(partition, 2)).messages())
+                .map(Samples::text)
+                .containsExactly("2", "3");
+    }
+
+    @Test
+    void retainedMessagesOutliveTheirRecordsAndARestart() {
+        // Given
+        PartitionId partition = create("kept");
+        String largest = "x".repeat(1_048_000);
+        publish("kept/saved", largest);
+        publish("kept/removed", "x");
+        awaitCheckpoint(partition, 2);
+        deleteRecords(partition, 2);
+        publish("kept/removed", "");
+        publish("kept/unsaved", "y");
+
+        // When
+        stop();
+        open();
+        Nodes.await(feed.start());
+
+        // Then
+        assertThat(new Client("kept/#").payloads).isEmpty();
+        assertThat(largest.equals(text(feed.retained("kept/saved")))).isTrue();
+        assertThat(text(feed.nextRetained(new TopicFilter("kept/+"), "kept/saved")))
+                .isEqualTo("y");
+        assertThat(feed.retained("kept/removed")).isNull();
+        assertThat(meters.get("sluice.mqtt.feed.gaps").functionCounter().count())
+                .isZero();
+    }
+}
