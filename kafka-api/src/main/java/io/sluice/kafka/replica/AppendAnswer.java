@@ -10,6 +10,7 @@ import io.sluice.kafka.link.LinkRequest;
 import io.sluice.kafka.wire.WireReader;
 import io.sluice.kafka.wire.WireWriter;
 import io.sluice.log.AppendResult;
+import io.sluice.log.AppendResult.RecordError;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogSlice;
 import java.util.ArrayList;
@@ -24,6 +25,8 @@ import java.util.Objects;
  *  an append: int8 kind (0 written, 1 duplicate) | int64 base offset | int64 last offset | int64 log append time ms | int64 log start offset
  *  a lookup:  int8 kind = 2 | int32 last sequence | int8 exact | int32 count | { int32 records | int64 base offset } ...
  *  an error:  string message
+ *  invalid records, from metadata level 14, after the error 0:
+ *             int8 kind = 3 | int16 error | string message | int32 count | { int32 index | string message } ...
  *  int32 length of the records = 0
  * </pre>
  *
@@ -32,6 +35,13 @@ import java.util.Objects;
  */
 record AppendAnswer(long number, AppendResult result, ProducerLookup.Result found) implements LinkAnswer {
     private static final byte LOOKUP = 2;
+    private static final byte INVALID_RECORDS = 3;
+    private static final int RECORD_ERROR_BYTES = 4 + 2;
+    private static final int RECORD_ERRORS_MAX = 1_000;
+
+    /** Later records are named without a reason, which keeps the answer small. */
+    private static final int RECORD_MESSAGES_MAX = 8;
+
     private static final int REPEATED_BYTES = 4 + 8;
 
     /** A message may quote a client's text, and must fit into a string of the protocol. */
@@ -44,6 +54,20 @@ record AppendAnswer(long number, AppendResult result, ProducerLookup.Result foun
     /** For a call that was refused before it went out. */
     static AppendAnswer unsent(ErrorCode error, String message) {
         return new AppendAnswer(-1, new AppendResult.Rejected(error, message));
+    }
+
+    /** @param namesRecords whether all nodes can read which records were refused */
+    static AppendAnswer of(long number, AppendResult result, boolean namesRecords) {
+        if (!(result instanceof AppendResult.Rejected rejected)) {
+            return new AppendAnswer(number, result);
+        }
+        List<RecordError> all = rejected.recordErrors();
+        List<RecordError> named = new ArrayList<>();
+        for (int i = 0; namesRecords && i < Math.min(all.size(), RECORD_ERRORS_MAX); i++) {
+            named.add(new RecordError(
+                    all.get(i).index(), i < RECORD_MESSAGES_MAX ? cut(all.get(i).message()) : ""));
+        }
+        return new AppendAnswer(number, new AppendResult.Rejected(rejected.error(), rejected.message(), named));
     }
 
     static AppendAnswer of(long number, ProducerLookup.Result found) {
@@ -68,7 +92,11 @@ record AppendAnswer(long number, AppendResult result, ProducerLookup.Result foun
     public int sizeInBytes() {
         int body = 1 + 4 * Long.BYTES;
         if (result instanceof AppendResult.Rejected rejected) {
-            body = WireWriter.sizeOfString(message(rejected), false);
+            body = WireWriter.sizeOfString(cut(rejected.message()), false);
+            body += rejected.recordErrors().isEmpty() ? 0 : 1 + Short.BYTES + Integer.BYTES;
+            for (RecordError error : rejected.recordErrors()) {
+                body += Integer.BYTES + WireWriter.sizeOfString(error.message(), false);
+            }
         } else if (found != null) {
             body = 2 + 2 * Integer.BYTES + REPEATED_BYTES * found.repeated().size();
         }
@@ -79,8 +107,7 @@ record AppendAnswer(long number, AppendResult result, ProducerLookup.Result foun
     public void write(ByteBuf out) {
         out.writeLong(number);
         if (result instanceof AppendResult.Rejected rejected) {
-            out.writeShort(rejected.error().code());
-            WireWriter.writeString(out, message(rejected), false);
+            writeRefusal(out, rejected);
         } else if (result instanceof AppendResult.Appended is) {
             out.writeShort(ErrorCode.NONE.code()).writeBoolean(false);
             out.writeLong(is.baseOffset()).writeLong(is.lastOffset());
@@ -97,8 +124,23 @@ record AppendAnswer(long number, AppendResult result, ProducerLookup.Result foun
         }
     }
 
-    private static String message(AppendResult.Rejected rejected) {
-        String message = Objects.requireNonNullElse(rejected.message(), "");
+    private static void writeRefusal(ByteBuf out, AppendResult.Rejected rejected) {
+        List<RecordError> errors = rejected.recordErrors();
+        if (!errors.isEmpty()) {
+            out.writeShort(ErrorCode.NONE.code()).writeByte(INVALID_RECORDS);
+        }
+        out.writeShort(rejected.error().code());
+        WireWriter.writeString(out, cut(rejected.message()), false);
+        if (!errors.isEmpty()) {
+            out.writeInt(errors.size());
+            for (RecordError error : errors) {
+                WireWriter.writeString(out.writeInt(error.index()), error.message(), false);
+            }
+        }
+    }
+
+    private static String cut(String text) {
+        String message = Objects.requireNonNullElse(text, "");
         return message.substring(0, Math.min(message.length(), MESSAGE_LENGTH_MAX));
     }
 
@@ -106,15 +148,27 @@ record AppendAnswer(long number, AppendResult result, ProducerLookup.Result foun
         long number = in.readLong();
         ErrorCode error = ErrorCode.of(in.readShort());
         AppendAnswer answer = error == ErrorCode.NONE
-                ? readSuccess(number, in)
+                ? readKind(number, in)
                 : new AppendAnswer(number, new AppendResult.Rejected(error, in.readNullableString(false)));
         LinkAnswer.skipRecords(in);
         return answer;
     }
 
-    private static AppendAnswer readSuccess(long number, WireReader in) {
+    private static AppendResult readInvalidRecords(WireReader in) {
+        ErrorCode error = ErrorCode.of(in.readShort());
+        String message = in.readNullableString(false);
+        List<RecordError> errors = new ArrayList<>();
+        for (int left = LinkRequest.readCount(in, RECORD_ERROR_BYTES); left > 0; left--) {
+            errors.add(new RecordError(in.readInt(), in.readNullableString(false)));
+        }
+        return new AppendResult.Rejected(error, message, errors);
+    }
+
+    private static AppendAnswer readKind(long number, WireReader in) {
         byte kind = in.readByte();
-        if (kind != LOOKUP) {
+        if (kind == INVALID_RECORDS) {
+            return new AppendAnswer(number, readInvalidRecords(in));
+        } else if (kind != LOOKUP) {
             return new AppendAnswer(
                     number,
                     kind == 0
