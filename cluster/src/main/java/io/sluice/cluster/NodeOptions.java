@@ -11,8 +11,12 @@ import io.sluice.cluster.service.Service;
 import io.sluice.cluster.tier.Buckets;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * How to start a node. Start from {@link #of} and change what is needed.
@@ -88,6 +92,13 @@ public record NodeOptions(
     public InternalTopics internalTopics() {
         return InternalTopics.with(
                 services.stream().flatMap(service -> service.topics().stream()).toList());
+    }
+
+    /** See {@link Service#clusterSettings}. */
+    public Map<String, Function<String, Optional<String>>> clusterSettings() {
+        Map<String, Function<String, Optional<String>>> all = new HashMap<>();
+        services.forEach(service -> all.putAll(service.clusterSettings()));
+        return all;
     }
 
     private NodeOptions with(Consumer<Builder> change) {

@@ -3,10 +3,15 @@ package io.sluice.log;
 
 import io.sluice.log.compaction.CompactionStats;
 import io.sluice.log.producer.ProducerStates;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What all logs of a node count; the node binds it to its metrics under the names in {@code docs/reference/metrics.md}. */
 public final class LogMeters implements ProducerStates.Listener {
+    private static final Logger LOG = LoggerFactory.getLogger(LogMeters.class);
+
     /** Times that a log's writer waited until all was on disk. */
     public final LongAdder forces = new LongAdder();
 
@@ -36,6 +41,9 @@ public final class LogMeters implements ProducerStates.Listener {
     public final LongAdder producersExpired = new LongAdder();
     public final LongAdder producersEvicted = new LongAdder();
 
+    /** A warning is logged for the first eviction, and whenever their number has grown tenfold. */
+    private final AtomicLong nextEvictionWarning = new AtomicLong(1);
+
     /** A compaction has become part of its log. */
     public void compacted(CompactionStats stats) {
         compactionBytesRead.add(stats.bytesRead());
@@ -56,5 +64,13 @@ public final class LogMeters implements ProducerStates.Listener {
     @Override
     public void evicted(long producerId) {
         producersEvicted.increment();
+        long count = producersEvicted.sum();
+        long due = nextEvictionWarning.get();
+        if (count >= due && nextEvictionWarning.compareAndSet(due, 10 * count)) {
+            LOG.warn(
+                    "partitions have forgotten idempotent producers ({} so far), so a retry of one, or an MQTT message"
+                            + " with QoS 2, may be stored twice: raise sluice.producers.max.per.partition",
+                    count);
+        }
     }
 }

@@ -7,9 +7,13 @@ import io.sluice.cluster.metadata.Controller.Outcome;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.log.ErrorCode;
 import io.sluice.log.LogConfig;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /** The catalogue's rules, as the controller asks for them. */
 public final class CatalogConfigRules implements ConfigRules {
@@ -17,13 +21,32 @@ public final class CatalogConfigRules implements ConfigRules {
     private final ConfigChanges changes;
     private final TopicConfigs topicConfigs;
     private final InternalTopics internalTopics;
+    private final Map<String, Function<String, Optional<String>>> clusterSettings;
+    private final Map<String, String> ofAllBrokers;
 
-    public CatalogConfigRules(BrokerSettings settings, InternalTopics internalTopics) {
-        this(settings, new ConfigChanges(settings), new TopicConfigs(settings), internalTopics);
+    /** @param clusterSettings the keys that cannot be set for one broker, and what is wrong with a value of each */
+    public CatalogConfigRules(
+            BrokerSettings settings,
+            InternalTopics internalTopics,
+            Map<String, Function<String, Optional<String>>> clusterSettings) {
+        this(
+                settings,
+                new ConfigChanges(settings),
+                new TopicConfigs(settings),
+                internalTopics,
+                clusterSettings,
+                Map.of());
     }
 
     private CatalogConfigRules(
-            BrokerSettings settings, ConfigChanges changes, TopicConfigs topicConfigs, InternalTopics internalTopics) {
+            BrokerSettings settings,
+            ConfigChanges changes,
+            TopicConfigs topicConfigs,
+            InternalTopics internalTopics,
+            Map<String, Function<String, Optional<String>>> clusterSettings,
+            Map<String, String> ofAllBrokers) {
+        this.clusterSettings = clusterSettings;
+        this.ofAllBrokers = ofAllBrokers;
         this.settings = settings;
         this.changes = changes;
         this.topicConfigs = topicConfigs;
@@ -32,7 +55,8 @@ public final class CatalogConfigRules implements ConfigRules {
 
     @Override
     public ConfigRules in(MetadataImage image) {
-        return new CatalogConfigRules(settings, changes.in(image), topicConfigs, internalTopics);
+        return new CatalogConfigRules(
+                settings, changes.in(image), topicConfigs, internalTopics, clusterSettings, image.brokerConfig(null));
     }
 
     @Override
@@ -45,9 +69,33 @@ public final class CatalogConfigRules implements ConfigRules {
         return outcome(
                 switch (change.type()) {
                     case TOPIC -> changes.topic(current, change.replaceAll(), change.ops());
-                    case BROKER -> changes.broker(current, change.replaceAll(), change.ops());
+                    case BROKER ->
+                        withClusterSettings(change, changes.broker(current, change.replaceAll(), change.ops()));
                     case GROUP -> changes.group(current, change.replaceAll(), change.ops());
                 });
+    }
+
+    private ConfigChanges.Outcome withClusterSettings(Controller.ConfigChange change, ConfigChanges.Outcome outcome) {
+        if (outcome.configs() == null) {
+            return outcome;
+        }
+        Map<String, String> configs = new TreeMap<>(outcome.configs());
+        for (var setting : clusterSettings.entrySet()) {
+            String key = setting.getKey();
+            Optional<String> problem;
+            if (change.name().isEmpty()) {
+                problem = Optional.ofNullable(configs.get(key)).flatMap(setting.getValue());
+            } else {
+                // Tools write back all that they have read, which is no change.
+                problem = Optional.ofNullable(configs.remove(key))
+                        .filter(value -> !value.equals(ofAllBrokers.getOrDefault(key, settings.string(key))))
+                        .map(value -> key + ": can only be set for all brokers");
+            }
+            if (problem.isPresent()) {
+                return ConfigChanges.Outcome.refused(ErrorCode.INVALID_CONFIG, problem.get());
+            }
+        }
+        return new ConfigChanges.Outcome(ErrorCode.NONE, null, configs);
     }
 
     @Override

@@ -177,7 +177,7 @@ final class NodeParts {
         this.topicMeters = new TopicMeters(options.metrics(), settings.intValue("sluice.metrics.topics.max"));
         this.meters = new PartitionMeters(topicMeters::traffic);
         this.partitionLimits = new PartitionLimits(limits.partitionsPerTopic(), limits.partitions(), replicasMax());
-        this.rules = new CatalogConfigRules(settings, options.internalTopics());
+        this.rules = new CatalogConfigRules(settings, options.internalTopics(), options.clusterSettings());
         this.batches = new MetadataBatches(options.clock());
         this.folders = new PartitionFolders(directory.path());
         this.reserve = directory.reserve(settings.longValue("sluice.disk.reserve.bytes"));

@@ -20,6 +20,9 @@ import java.util.function.Supplier;
 
 /** The password and token checks of each listener, and their threads. Both are created on first use. Thread-safe. */
 final class CredentialChecks implements AutoCloseable {
+    private static final int CACHED_PASSWORDS = 10_000;
+
+    private final BrokerSettings broker;
     private final SecuritySettings settings;
     private final Supplier<Users> users;
     private final Supplier<ClusterSecret> secret;
@@ -40,6 +43,7 @@ final class CredentialChecks implements AutoCloseable {
             Supplier<ClusterSecret> secret,
             MeterRegistry meters,
             InstantSource clock) {
+        this.broker = broker;
         this.settings = broker.security();
         this.users = users;
         this.secret = secret;
@@ -50,7 +54,13 @@ final class CredentialChecks implements AutoCloseable {
 
     Passwords passwords(String listener) {
         return passwords.computeIfAbsent(
-                listener, name -> new Passwords(settings.passwords(name), users, secret, queue));
+                listener, name -> new Passwords(settings.passwords(name), users, secret, queue, cachedPasswords(name)));
+    }
+
+    /** Each device of a fleet has its own password, and after an outage all of them return at once. */
+    private int cachedPasswords(String listener) {
+        boolean mqtt = listener.equals(SecuritySettings.MQTT) || listener.equals(SecuritySettings.MQTTS);
+        return Math.max(CACHED_PASSWORDS, mqtt ? broker.intValue("sluice.mqtt.connections.max") : 0);
     }
 
     /** Empty if the listener has no JWKS. Listeners with equal settings share their keys. */

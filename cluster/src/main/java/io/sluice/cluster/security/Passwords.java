@@ -19,23 +19,28 @@ import java.util.function.Supplier;
 final class Passwords {
     static final Login.Refused REFUSED = new Login.Refused("Invalid username or password");
 
-    private static final int CACHE_SIZE = 10_000;
-
     private final Map<String, Secret> configured;
     private final Supplier<Users> users;
     private final Supplier<ClusterSecret> secret;
     private final LoginQueue queue;
+    private final int cacheSize;
 
     /** Successful checks by a keyed hash of user and password. HTTP clients send their password with every request. */
     private final Map<String, Identity> cache = new ConcurrentHashMap<>();
 
     private final Secret cacheKey = Secret.random();
 
-    Passwords(Map<String, Secret> configured, Supplier<Users> users, Supplier<ClusterSecret> secret, LoginQueue queue) {
+    Passwords(
+            Map<String, Secret> configured,
+            Supplier<Users> users,
+            Supplier<ClusterSecret> secret,
+            LoginQueue queue,
+            int cacheSize) {
         this.configured = configured;
         this.users = users;
         this.secret = secret;
         this.queue = queue;
+        this.cacheSize = cacheSize;
     }
 
     CompletionStage<Login> check(String user, Secret password, InetAddress address, LoginAudit audit) {
@@ -67,8 +72,9 @@ final class Passwords {
             return REFUSED;
         }
         Identity identity = current.identity(user, secret.get());
-        if (cache.size() >= CACHE_SIZE) {
-            cache.clear();
+        if (cache.size() >= cacheSize) {
+            // The keys are random, so this forgets any one, and the others need no new derivation.
+            cache.keySet().stream().findAny().ifPresent(cache::remove);
         }
         cache.put(hash, identity);
         return new Login.Accepted(identity);

@@ -11,9 +11,11 @@ import io.sluice.log.tier.ObjectStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * A feature that keeps its state in internal topics, and may run a coordinator at each of their leaders. A node knows its services only from its options.
@@ -32,6 +34,14 @@ public interface Service {
      * @throws io.sluice.cluster.config.InvalidConfigException if {@link #open} would refuse them
      */
     default void check(BrokerSettings settings) {}
+
+    /**
+     * Dynamic broker settings that must be the same on all nodes, and that only the service can judge. Each has a
+     * function that says in one line what is wrong with a value. The controller calls it, so it must not block.
+     */
+    default Map<String, Function<String, Optional<String>>> clusterSettings() {
+        return Map.of();
+    }
 
     /** Builds the service for one node. The node is complete, but has not entered its cluster yet. */
     Instance open(Node node, ServiceContext context);

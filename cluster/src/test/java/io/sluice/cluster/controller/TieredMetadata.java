@@ -28,7 +28,7 @@ public final class TieredMetadata {
 
     /** @param settings of the node, each as {@code key=value} */
     public TieredMetadata(int level, String... settings) {
-        rules = new CatalogConfigRules(BrokerSettings.parse(map(settings)), InternalTopics.with(List.of()));
+        rules = new CatalogConfigRules(BrokerSettings.parse(map(settings)), InternalTopics.with(List.of()), Map.of());
         core = new ControllerCore(
                 rules, new PartitionLimits(100, 1_000, 0), UUID::randomUUID, new MetadataLevels(1, level));
     }

@@ -6,7 +6,7 @@ import io.sluice.cluster.produce.ProduceException;
 import io.sluice.log.ErrorCode;
 import io.sluice.mqtt.message.Reason;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
@@ -81,7 +81,7 @@ final class WaitingWrites {
      * @param failures by the place of the write; null for one that is committed
      */
     void finish(List<Write> writes, IntFunction<Throwable> failures) {
-        Map<Executor, List<Runnable>> answers = new IdentityHashMap<>(4);
+        Map<Executor, List<Runnable>> answers = new HashMap<>(4);
         long freed = 0;
         for (int i = 0; i < writes.size(); i++) {
             Write write = writes.get(i);

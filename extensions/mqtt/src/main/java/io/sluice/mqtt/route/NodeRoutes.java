@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,8 +46,12 @@ public final class NodeRoutes {
         });
     }
 
-    /** What is wrong with a value of the setting, in one line. */
-    public static Optional<String> problem(String value) {
+    /** For {@link io.sluice.cluster.service.Service#clusterSettings}, so that bad routes are refused when they are altered. */
+    public static Map<String, Function<String, Optional<String>>> clusterSettings() {
+        return Map.of(SETTING, NodeRoutes::problem);
+    }
+
+    private static Optional<String> problem(String value) {
         try {
             Routes.parse(value);
             return Optional.empty();
