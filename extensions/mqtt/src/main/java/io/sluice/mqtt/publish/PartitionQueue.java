@@ -66,16 +66,16 @@ final class PartitionQueue {
     }
 
     private void written(List<Write> writes, List<ProduceException> failures, Throwable bug) {
-        waiting.finish(writes, place -> bug == null ? failures.get(place) : bug);
         Throwable outage = bug == null ? outage(failures) : bug;
         if (outage != null) {
             if (!failing) {
                 LOG.warn("MQTT messages could not be written to {}: {}", name, outage.getMessage(), bug);
             }
-            // These would overtake the messages that their clients send again.
-            waiting.finish(take(Long.MAX_VALUE), place -> outage);
+            // The queued writes fail too, or they would overtake the messages that their clients send again.
+            writes.addAll(take(Long.MAX_VALUE));
         }
         failing = outage != null;
+        waiting.finish(writes, place -> bug == null && place < failures.size() ? failures.get(place) : outage);
         boolean more;
         synchronized (this) {
             more = !queue.isEmpty();
