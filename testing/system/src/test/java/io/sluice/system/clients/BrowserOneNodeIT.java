@@ -8,6 +8,7 @@ import io.sluice.testing.ReservedPorts;
 import io.sluice.testing.mqtt.Connect;
 import io.sluice.testing.mqtt.RawMqtt;
 import io.sluice.testing.mqtt.Version;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
@@ -30,7 +31,8 @@ class BrowserOneNodeIT {
 
     @BeforeAll
     static void start(@TempDir Path data) throws Exception {
-        mqtt = new InetSocketAddress("127.0.0.1", ReservedPorts.next(1).get(0));
+        mqtt = new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), ReservedPorts.next(1).get(0));
         node = SluiceProcess.in(data)
                 .option("--mqtt", "127.0.0.1:" + mqtt.getPort())
                 .set("offsets.topic.num.partitions", 1)
