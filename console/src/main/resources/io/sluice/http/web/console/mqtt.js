@@ -38,7 +38,8 @@ export function mqttClients(address) {
   const howToStart = h('div', null,
     h('p', null, 'No MQTT client has a session. To accept clients, start a node with an MQTT port:'),
     h('p', null, h('code', null, 'sluice start --mqtt 127.0.0.1:1883')),
-    h('p', null, 'Then connect one: ', h('code', null, "mosquitto_sub -i first -t '#'")));
+    h('p', null, 'Then connect one:'),
+    h('p', null, h('code', null, "mosquitto_sub -i first -t '#'")));
   const table = new Table(columns(() => page.time), {
     key: (client) => client.clientId,
     caption: 'MQTT clients',
