@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.deploy.mqtt;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+
+/**
+ * The statements of both standards, and the promises of Sluice, as a client sees them. The subjects are nested here so that they share one
+ * broker, however the build spreads classes over JVMs.
+ */
+class ConformanceIT {
+    private static ConformanceBroker broker;
+
+    @BeforeAll
+    static void start() throws Exception {
+        broker = ConformanceBroker.withRoutes();
+    }
+
+    @AfterAll
+    static void stop() {
+        broker.close();
+    }
+
+    static ConformanceBroker broker() {
+        return broker;
+    }
+
+    @Nested
+    class Connecting extends ConnectCases {}
+
+    @Nested
+    class Publishing extends PublishCases {}
+
+    @Nested
+    class Subscribing extends SubscribeCases {}
+
+    @Nested
+    class Properties extends PropertyCases {}
+
+    @Nested
+    class Retained extends RetainedCases {}
+
+    @Nested
+    class Sessions extends SessionCases {}
+
+    @Nested
+    class Wills extends WillCases {}
+
+    @Nested
+    class FlowControl extends FlowCases {}
+
+    @Nested
+    class Shared extends SharedCases {}
+
+    @Nested
+    class BadPackets extends BadPacketCases {}
+}
