@@ -94,6 +94,12 @@ public final class Peers {
         return present.containsKey(broker);
     }
 
+    /** Whether this very process of another broker is present; {@code uid} is that of its {@link UniqueAddress}. */
+    public boolean isPresent(int broker, long uid) {
+        UniqueAddress address = present.get(broker);
+        return address != null && address.longUid() == uid;
+    }
+
     /** Whether the broker's latest process has joined without {@link #APPENDS_ROLE}. */
     public boolean predatesAppends(int broker) {
         return withoutAppends.contains(broker);

@@ -22,6 +22,8 @@ import io.sluice.http.web.ConsoleRoutes;
 import io.sluice.kafka.link.ReplicaFetchLimits;
 import io.sluice.kafka.replica.ReplicaFetcher;
 import io.sluice.kafka.server.ListenerOptions;
+import io.sluice.mqtt.MqttService;
+import io.sluice.mqtt.rest.MqttApi;
 import io.sluice.mqtt.server.MqttProtocol;
 import io.sluice.registry.Registry;
 import io.sluice.registry.route.RegistryApi;
@@ -41,7 +43,8 @@ record Wiring(List<Part> parts) {
             new Part(ConnectService.SERVICE, new ConnectApi()),
             new Part(Registry.SERVICE, new RegistryApi()),
             new Part(SqlService.SERVICE, new SqlApi()),
-            new Part(new LiveQueries(), new LiveQueries())));
+            new Part(new LiveQueries(), new LiveQueries()),
+            new Part(MqttService.SERVICE, new MqttApi())));
 
     /** A service and its routes. */
     record Part(Service service, HttpApi api) {}

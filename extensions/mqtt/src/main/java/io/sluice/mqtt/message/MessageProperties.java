@@ -29,7 +29,9 @@ public record MessageProperties(
                 + (responseTopic == null ? 0 : responseTopic.length())
                 + (correlationData == null ? 0 : correlationData.length);
         for (UserProperty each : user) {
-            weight += USER_PROPERTY_OVERHEAD_BYTES + each.name().length() + each.value().length();
+            weight += USER_PROPERTY_OVERHEAD_BYTES
+                    + each.name().length()
+                    + each.value().length();
         }
         return weight;
     }

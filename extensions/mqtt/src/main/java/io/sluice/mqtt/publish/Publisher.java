@@ -26,10 +26,5 @@ public interface Publisher {
      * @param producer a name that is unique in the cluster
      */
     void publishOnce(
-            Message message,
-            String producer,
-            long sequence,
-            int partition,
-            Executor executor,
-            Consumer<Reason> result);
+            Message message, String producer, long sequence, int partition, Executor executor, Consumer<Reason> result);
 }

@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.mqtt;
+
+import io.sluice.cluster.metrics.Meters;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+
+/** What the connections and sessions of one node count. Thread-safe. */
+public final class MqttMetrics {
+    /** A limit that refuses a client's request. Its label is the name in lower case. */
+    public enum Limit {
+        CONNECTIONS,
+        SESSIONS,
+        CLIENT_ID,
+        RECEIVE,
+        SUBSCRIPTIONS,
+        TOPIC_ALIASES,
+        SESSION_EXPIRY,
+        KEEP_ALIVE,
+        SESSION_BYTES,
+        OUTPUT_MEMORY
+    }
+
+    /** Why a matching message was not delivered. */
+    public enum Skip {
+        EXPIRED,
+        TOO_LARGE,
+        DENIED
+    }
+
+    public final AtomicInteger connections = new AtomicInteger();
+    public final AtomicLong outputBytes = new AtomicLong();
+    public final LongAdder sessions = new LongAdder();
+    public final LongAdder stored = new LongAdder();
+    public final LongAdder refused = new LongAdder();
+    public final LongAdder delivered = new LongAdder();
+    public final LongAdder gaps = new LongAdder();
+    public final LongAdder wills = new LongAdder();
+    public final LongAdder refusedWills = new LongAdder();
+    public final LongAdder disconnects = new LongAdder();
+
+    private final Map<Limit, LongAdder> limits = adders(Limit.class);
+    private final Map<Skip, LongAdder> skips = adders(Skip.class);
+
+    private static <E extends Enum<E>> Map<E, LongAdder> adders(Class<E> type) {
+        Map<E, LongAdder> adders = new EnumMap<>(type);
+        EnumSet.allOf(type).forEach(each -> adders.put(each, new LongAdder()));
+        return adders;
+    }
+
+    public void reached(Limit limit) {
+        limits.get(limit).increment();
+    }
+
+    public void skipped(Skip reason) {
+        skips.get(reason).increment();
+    }
+
+    void register(Meters meters) {
+        meters.gauge("mqtt.connections", "MQTT connections on this node", connections::get);
+        meters.gauge("mqtt.output.bytes", "Bytes that wait for full MQTT sockets", outputBytes::get);
+        meters.gauge("mqtt.sessions", "MQTT sessions that this node coordinates", sessions::sum);
+        meters.counter("mqtt.messages.stored", "Messages of MQTT clients that were committed", stored);
+        meters.counter("mqtt.messages.refused", "Messages of MQTT clients that were refused or timed out", refused);
+        meters.counter("mqtt.messages.delivered", "Messages that were sent to MQTT clients", delivered);
+        meters.counter("mqtt.session.gaps", "Ranges of records that were deleted before a session got them", gaps);
+        meters.counter("mqtt.wills", "Wills that were due", wills, "result", "stored");
+        meters.counter("mqtt.wills", "Wills that were due", refusedWills, "result", "refused");
+        meters.counter("mqtt.disconnects", "MQTT connections that this node refused or ended", disconnects);
+        limits.forEach((limit, count) -> meters.counter(
+                "mqtt.limit.reached", "How often a limit of MQTT applied", count, "limit", label(limit)));
+        skips.forEach((reason, count) -> meters.counter(
+                "mqtt.messages.skipped", "Matching messages that were not delivered", count, "reason", label(reason)));
+    }
+
+    private static String label(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,105 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.mqtt;
+
+import akka.actor.typed.Behavior;
+import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.cluster.Node;
+import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.metadata.InternalTopic;
+import io.sluice.cluster.service.Service;
+import io.sluice.cluster.service.ServiceContext;
+import io.sluice.mqtt.connection.Connections;
+import io.sluice.mqtt.feed.NodeFeed;
+import io.sluice.mqtt.publish.NodePublisher;
+import io.sluice.mqtt.publish.Publisher;
+import io.sluice.mqtt.route.NodeRoutes;
+import io.sluice.mqtt.session.SessionCoordinators;
+import io.sluice.mqtt.session.SessionRelay;
+import io.sluice.mqtt.session.SessionRequest;
+import io.sluice.mqtt.session.SessionResponse;
+import io.sluice.mqtt.share.SharedSubscriptions;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** MQTT on one node. It runs also without a port, because any node may lead the topics of sessions and retained messages. */
+public final class MqttService implements Service.Instance {
+    public static final Service SERVICE = new Service() {
+        @Override
+        public List<InternalTopic> topics() {
+            return List.of(SessionCoordinators.TOPIC, NodeFeed.TOPIC);
+        }
+
+        @Override
+        public void check(BrokerSettings settings) {
+            NodeRoutes.check(settings);
+        }
+
+        @Override
+        public Map<String, Function<String, Optional<String>>> clusterSettings() {
+            return NodeRoutes.clusterSettings();
+        }
+
+        @Override
+        public Instance open(Node node, ServiceContext context) {
+            check(node.settings());
+            return new MqttService(node, context);
+        }
+    };
+
+    private final ServiceContext context;
+    private final MqttMetrics metrics = new MqttMetrics();
+    private final AtomicBoolean used = new AtomicBoolean();
+    private final NodeFeed feed;
+    private final SessionRelay relay;
+    private final SessionCoordinators coordinators;
+    private final Connections connections;
+
+    private MqttService(Node node, ServiceContext context) {
+        this.context = context;
+        MqttLimits limits = MqttLimits.of(node.settings());
+        NodeRoutes routes = new NodeRoutes(node);
+        Publisher publisher = new NodePublisher(node, context, routes);
+        feed = new NodeFeed(node, context, routes, limits);
+        relay = new SessionRelay(context, metrics, this::serve);
+        SessionCoordinators.Parts parts = new SessionCoordinators.Parts(feed, publisher, routes, relay, metrics);
+        coordinators = new SessionCoordinators(node, context, parts, limits.sessionsMax());
+        connections = new Connections(
+                node, context, parts, new SharedSubscriptions(node, context, routes), limits, this::onUse);
+    }
+
+    private void serve(SessionRequest request, Consumer<SessionResponse> reply) {
+        if (request instanceof SessionRequest.Evict evict) {
+            connections.evict(evict.owner(), evict.reasonCode());
+            reply.accept(SessionResponse.Done.INSTANCE);
+        } else {
+            coordinators.submit(request, reply);
+        }
+    }
+
+    private void onUse() {
+        if (!used.get() && used.compareAndSet(false, true)) {
+            metrics.register(context.meters());
+            coordinators.register(context.meters());
+        }
+    }
+
+    @Override
+    public Optional<Behavior<Void>> at(PartitionHandle leader) {
+        onUse();
+        return coordinators.at(leader).or(() -> feed.at(leader));
+    }
+
+    @Override
+    public List<?> parts() {
+        return List.of(connections, relay);
+    }
+
+    @Override
+    public void started(Service.Scheduler scheduler) {
+        feed.started(scheduler);
+    }
+}

@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.mqtt.client;
+
+import java.util.ArrayDeque;
+import java.util.function.Consumer;
+
+/**
+ * Runs the requests of one client so that they take effect, and are answered, in the order of their packets. Writes that
+ * share batches run side by side, because their partition keeps their order. Any other request runs alone.
+ */
+final class RequestQueue {
+    private static final int BYTES_MAX = 1 << 20;
+
+    /** Starts a request. */
+    @FunctionalInterface
+    interface Work {
+        /** @param done receives the answer, which is run when all earlier ones have been */
+        void start(Consumer<Runnable> done);
+    }
+
+    private static final class Request {
+        final Work work;
+        final boolean alone;
+        final int bytes;
+        Runnable answer;
+
+        Request(Work work, boolean alone, int bytes) {
+            this.work = work;
+            this.alone = alone;
+            this.bytes = bytes;
+        }
+    }
+
+    private final ArrayDeque<Request> waiting = new ArrayDeque<>(0);
+    private final ArrayDeque<Request> started = new ArrayDeque<>(0);
+    private final Replies replies;
+    private final int requestsMax;
+    private long bytes;
+    private boolean advancing;
+
+    RequestQueue(Replies replies, int requestsMax) {
+        this.replies = replies;
+        this.requestsMax = requestsMax;
+    }
+
+    void add(boolean alone, int weight, Work work) {
+        waiting.add(new Request(work, alone, weight));
+        bytes += weight;
+        advance();
+    }
+
+    /** Those that have started still end. */
+    void dropWaiting() {
+        waiting.forEach(each -> bytes -= each.bytes);
+        waiting.clear();
+    }
+
+    private void advance() {
+        if (advancing) {
+            return;
+        }
+        advancing = true;
+        while (true) {
+            if (!started.isEmpty() && started.peek().answer != null) {
+                bytes -= started.peek().bytes;
+                started.remove().answer.run();
+            } else if (!waiting.isEmpty() && (started.isEmpty() || !(waiting.peek().alone || started.peek().alone))) {
+                Request next = waiting.remove();
+                started.add(next);
+                next.work.start(answer -> {
+                    next.answer = answer;
+                    advance();
+                });
+            } else {
+                break;
+            }
+        }
+        advancing = false;
+        replies.setBusy(waiting.size() + started.size() >= requestsMax || bytes >= BYTES_MAX);
+    }
+}

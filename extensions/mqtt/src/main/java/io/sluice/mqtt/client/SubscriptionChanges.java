@@ -1,0 +1,185 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.mqtt.client;
+
+import io.sluice.mqtt.MqttMetrics;
+import io.sluice.mqtt.deliver.Delivery;
+import io.sluice.mqtt.message.Reason;
+import io.sluice.mqtt.message.TopicFilter;
+import io.sluice.mqtt.share.SharedSubscription;
+import io.sluice.mqtt.state.Subscription;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** Carries out SUBSCRIBE and UNSUBSCRIBE for one connection, and holds its memberships in shared subscriptions. */
+final class SubscriptionChanges {
+    private static final int FILTER_BYTES_MAX = 512;
+    private static final int FILTER_LEVELS_MAX = 32;
+
+    private final ClientSession session;
+    private final Delivery delivery;
+    private final Map<String, SharedSubscription> groups = new HashMap<>(0);
+
+    SubscriptionChanges(ClientSession session, Delivery delivery) {
+        this.session = session;
+        this.delivery = delivery;
+    }
+
+    /** Registers the subscriptions of a session that has been resumed. */
+    void resume(Runnable then) {
+        Collection<Subscription> all = delivery.subscriptions().all();
+        if (all.isEmpty()) {
+            then.run();
+            return;
+        }
+        session.node.feed().change(session, filtersOf(all), List.of(), false, positions -> {
+            if (session.isEnding()) {
+                return;
+            }
+            delivery.resume(positions);
+            then.run();
+            // A right may come back, and the client must be able to connect in order to unsubscribe.
+            all.stream()
+                    .filter(each -> each.isShared() && !session.isEnding())
+                    .forEach(each -> join(each, result -> {
+                        if (!result.isFailure()) {
+                            delivery.joined(each.name(), groups.get(each.name()));
+                            delivery.send();
+                        } else if (result.code() != Reason.NOT_AUTHORIZED) {
+                            session.close(result);
+                        }
+                    }));
+        });
+    }
+
+    void subscribe(int packetId, List<SubscriptionRequest> requests, Consumer<Runnable> done) {
+        Map<String, Subscription> granted = new LinkedHashMap<>();
+        List<Integer> codes = new ArrayList<>();
+        int room = session.node.limits().subscriptionsMax()
+                - delivery.subscriptions().all().size();
+        for (SubscriptionRequest request : requests) {
+            boolean exists =
+                    delivery.subscriptions().get(request.name()) != null || granted.containsKey(request.name());
+            int code = grant(request, exists, exists || room > 0, granted);
+            room -= exists || code >= Reason.UNSPECIFIED_ERROR ? 0 : 1;
+            codes.add(code);
+        }
+        List<Subscription> joining = granted.values().stream()
+                .filter(each -> each.isShared() && !groups.containsKey(each.name()))
+                .toList();
+        BiConsumer<String, Reason> refuse = (name, reason) -> {
+            granted.remove(name);
+            IntStream.range(0, codes.size())
+                    .filter(index -> requests.get(index).name().equals(name))
+                    .forEach(index -> codes.set(index, reason.code()));
+        };
+        joinAll(
+                joining,
+                refuse,
+                () -> register(granted.values(), () -> {
+                    joining.stream()
+                            .filter(each -> granted.containsKey(each.name()))
+                            .forEach(each -> delivery.joined(each.name(), groups.get(each.name())));
+                    session.commit(() -> done.accept(() -> {
+                        session.replies.subAck(packetId, codes);
+                        delivery.setRunning(!session.isEnding());
+                    }));
+                }));
+    }
+
+    /** Returns the code for SUBACK. */
+    private int grant(SubscriptionRequest request, boolean exists, boolean hasRoom, Map<String, Subscription> granted) {
+        Subscription subscription;
+        try {
+            subscription = request.toSubscription(exists);
+        } catch (IllegalArgumentException invalid) {
+            return Reason.TOPIC_FILTER_INVALID;
+        }
+        if (!hasRoom
+                || request.name().getBytes(StandardCharsets.UTF_8).length > FILTER_BYTES_MAX
+                || subscription.filter().levels() > FILTER_LEVELS_MAX) {
+            session.node.metrics().reached(MqttMetrics.Limit.SUBSCRIPTIONS);
+            return Reason.QUOTA_EXCEEDED;
+        } else if (!session.rights.maySubscribe(subscription.filter())) {
+            return Reason.NOT_AUTHORIZED;
+        }
+        granted.put(request.name(), subscription);
+        return subscription.qos();
+    }
+
+    private void joinAll(List<Subscription> joining, BiConsumer<String, Reason> refuse, Runnable then) {
+        if (joining.isEmpty()) {
+            then.run();
+            return;
+        }
+        Subscription first = joining.get(0);
+        join(first, result -> {
+            if (result.isFailure()) {
+                refuse.accept(first.name(), result);
+            }
+            joinAll(joining.subList(1, joining.size()), refuse, then);
+        });
+    }
+
+    private void join(Subscription subscription, Consumer<Reason> then) {
+        String name = subscription.name();
+        Consumer<Reason> started = result -> {
+            if (result.isFailure()) {
+                groups.remove(name).close();
+            }
+            then.accept(result);
+        };
+        groups.put(
+                name,
+                session.joiner.join(
+                        subscription.shareName(), subscription.filter(), started, delivery::send, session::close));
+    }
+
+    /** Delivery pauses from then on, because clients expect SUBACK before the first message. */
+    private void register(Collection<Subscription> granted, Runnable then) {
+        session.node.feed().change(session, filtersOf(granted), List.of(), true, positions -> {
+            delivery.setRunning(false);
+            delivery.subscribe(List.copyOf(granted), positions);
+            then.run();
+        });
+    }
+
+    void unsubscribe(int packetId, List<String> names, Consumer<Runnable> done) {
+        List<Subscription> existing = names.stream()
+                .distinct()
+                .map(delivery.subscriptions()::get)
+                .filter(Objects::nonNull)
+                .toList();
+        session.node.feed().change(session, List.of(), filtersOf(existing), true, positions -> {
+            List<Integer> codes = new ArrayList<>();
+            for (String name : names) {
+                codes.add(delivery.subscriptions().get(name) == null ? Reason.NO_SUBSCRIPTION_EXISTED : 0);
+                delivery.unsubscribe(name);
+                Optional.ofNullable(groups.remove(name)).ifPresent(SharedSubscription::close);
+            }
+            session.commit(() -> done.accept(() -> session.replies.unsubAck(packetId, codes)));
+        });
+    }
+
+    void close() {
+        session.node.feed().leave(session);
+        groups.values().forEach(SharedSubscription::close);
+        groups.clear();
+    }
+
+    private static List<TopicFilter> filtersOf(Collection<Subscription> subscriptions) {
+        return subscriptions.stream()
+                .filter(each -> !each.isShared())
+                .map(Subscription::filter)
+                .toList();
+    }
+}

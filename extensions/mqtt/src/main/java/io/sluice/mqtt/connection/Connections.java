@@ -1,0 +1,136 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.mqtt.connection;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.EventLoop;
+import io.sluice.cluster.Node;
+import io.sluice.cluster.metadata.MetadataLevels;
+import io.sluice.cluster.security.UserText;
+import io.sluice.cluster.service.ServiceContext;
+import io.sluice.mqtt.MqttLimits;
+import io.sluice.mqtt.MqttMetrics;
+import io.sluice.mqtt.client.NodeParts;
+import io.sluice.mqtt.message.Reason;
+import io.sluice.mqtt.session.Owner;
+import io.sluice.mqtt.session.SessionCoordinators;
+import io.sluice.mqtt.share.SharedSubscriptions;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The MQTT connections of one node, on all its ports. Thread-safe. */
+public final class Connections {
+    /** Connections may wait with this many bytes for their sockets, beyond a small buffer each. */
+    static final long OUTPUT_BYTES_MAX = 64 << 20;
+
+    static final Reason SHUTTING_DOWN = new Reason(Reason.SERVER_SHUTTING_DOWN, "The node is stopping.");
+
+    private static final Logger LOG = LoggerFactory.getLogger(Connections.class);
+    private static final int LOG_LINES_PER_SECOND = 10;
+
+    final Node node;
+    final SessionCoordinators.Parts parts;
+    final SharedSubscriptions shared;
+    final MqttLimits limits;
+    final MqttMetrics metrics;
+    final InstantSource steadyClock;
+
+    private final InstantSource clock;
+    private final Runnable onUse;
+    private final Map<EventLoop, LoopConnections> loops = new ConcurrentHashMap<>();
+    private final AtomicLong nextId = new AtomicLong();
+    private volatile boolean draining;
+    private long loggedSecond;
+    private int loggedLines;
+
+    /** @param onUse called for each connection */
+    public Connections(
+            Node node,
+            ServiceContext context,
+            SessionCoordinators.Parts parts,
+            SharedSubscriptions shared,
+            MqttLimits limits,
+            Runnable onUse) {
+        this.node = node;
+        this.parts = parts;
+        this.shared = shared;
+        this.limits = limits;
+        this.metrics = parts.metrics();
+        this.clock = context.options().clock();
+        this.steadyClock = context.steadyClock();
+        this.onUse = onUse;
+    }
+
+    /** The last handler of a channel that is active. Call it on the channel's thread. */
+    public ChannelHandler open(Channel channel, Peer peer) {
+        onUse.run();
+        LoopConnections loop = loops.computeIfAbsent(channel.eventLoop(), this::newLoop);
+        return new Connection(this, loop, channel, peer, nextId.incrementAndGet());
+    }
+
+    private LoopConnections newLoop(EventLoop loop) {
+        Executor thread = task -> {
+            try {
+                loop.execute(task);
+            } catch (RejectedExecutionException stopped) {
+                LOG.debug("Dropping a task of an MQTT connection, because its thread has ended");
+            }
+        };
+        NodeParts own = new NodeParts(
+                parts.feed(), parts.publisher(), parts.relay(), limits, metrics, thread, clock, UUID::randomUUID);
+        return new LoopConnections(loop, own, steadyClock, parts.relay().self());
+    }
+
+    /** Closes a connection, unless it is gone. */
+    public void evict(Owner owner, int reasonCode) {
+        loops.values().forEach(loop -> loop.evict(owner, reasonCode));
+    }
+
+    /** Disconnects all clients. Completes when their sessions are saved. */
+    public CompletionStage<Void> drain() {
+        draining = true;
+        return CompletableFuture.allOf(
+                loops.values().stream().map(LoopConnections::drain).toArray(CompletableFuture[]::new));
+    }
+
+    /** Why this node takes no clients at the moment; null if it does. */
+    Reason unavailable() {
+        if (draining || !node.isReady()) {
+            return new Reason(Reason.SERVER_UNAVAILABLE, "The node is starting or stopping.");
+        }
+        return SessionCoordinators.TOPIC.isInUse(node.metadata())
+                ? null
+                : new Reason(
+                        Reason.SERVER_UNAVAILABLE,
+                        "MQTT needs metadata level " + MetadataLevels.MQTT + ". Finish the upgrade of the cluster.");
+    }
+
+    /** Counts a connection that this node has refused or ended. A fleet can cause thousands, so only a few are logged. */
+    void report(Peer peer, String clientId, Reason reason) {
+        metrics.disconnects.increment();
+        if (reason.code() != Reason.SERVER_SHUTTING_DOWN && mayLog()) {
+            LOG.info(
+                    "Closing the MQTT connection of {} from {} with 0x{}: {}",
+                    clientId == null ? "a client" : UserText.quoted(clientId),
+                    peer.address(),
+                    Integer.toHexString(reason.code()),
+                    reason.text());
+        }
+    }
+
+    private synchronized boolean mayLog() {
+        long second = steadyClock.millis() / 1000;
+        loggedLines = second == loggedSecond ? loggedLines + 1 : 1;
+        loggedSecond = second;
+        return loggedLines <= LOG_LINES_PER_SECOND;
+    }
+}

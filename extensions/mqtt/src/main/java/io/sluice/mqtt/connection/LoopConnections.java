@@ -1,0 +1,93 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.mqtt.connection;
+
+import io.netty.channel.EventLoop;
+import io.sluice.mqtt.client.NodeParts;
+import io.sluice.mqtt.message.Reason;
+import io.sluice.mqtt.session.Owner;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** The connections of one event loop, which share a timer. A connection stays until its session knows that it has ended. */
+final class LoopConnections {
+    final NodeParts parts;
+    final Owner.NodeProcess process;
+
+    private final InstantSource clock;
+    private final Map<Long, Connection> connections = new HashMap<>();
+    private final ArrayDeque<Connection> waitingForMemory = new ArrayDeque<>();
+    private final CompletableFuture<Void> drained = new CompletableFuture<>();
+    private boolean draining;
+
+    LoopConnections(EventLoop loop, NodeParts parts, InstantSource clock, Owner.NodeProcess process) {
+        this.parts = parts;
+        this.clock = clock;
+        this.process = process;
+        var unused = loop.scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
+    }
+
+    void add(long id, Connection connection) {
+        connections.put(id, connection);
+    }
+
+    void remove(long id) {
+        connections.remove(id);
+        if (draining && connections.isEmpty()) {
+            drained.complete(null);
+        }
+    }
+
+    private void tick() {
+        long nowMs = clock.millis();
+        for (Connection connection : connections.values().toArray(Connection[]::new)) {
+            connection.tick(nowMs);
+        }
+        memoryFreed();
+    }
+
+    void awaitMemory(Connection connection) {
+        waitingForMemory.add(connection);
+    }
+
+    /** Memory that another thread frees is noticed at the next tick. */
+    void memoryFreed() {
+        for (int left = waitingForMemory.size();
+                left > 0
+                        && !waitingForMemory.isEmpty()
+                        && parts.metrics().outputBytes.get() < Connections.OUTPUT_BYTES_MAX;
+                left--) {
+            waitingForMemory.remove().onMemoryFreed();
+        }
+    }
+
+    /** Any thread may call it. */
+    void evict(Owner owner, int reasonCode) {
+        parts.thread().execute(() -> {
+            Connection connection = owner.process().equals(process) ? connections.get(owner.connectionId()) : null;
+            if (connection != null) {
+                connection.fail(new Reason(
+                        reasonCode,
+                        reasonCode == Reason.SESSION_TAKEN_OVER
+                                ? "Another connection has used the same client id."
+                                : "An administrator has ended the session."));
+            }
+        });
+    }
+
+    /** Any thread may call it. */
+    CompletableFuture<Void> drain() {
+        parts.thread().execute(() -> {
+            draining = true;
+            List.copyOf(connections.values()).forEach(each -> each.fail(Connections.SHUTTING_DOWN));
+            if (connections.isEmpty()) {
+                drained.complete(null);
+            }
+        });
+        return drained;
+    }
+}

@@ -1,0 +1,322 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.mqtt.deliver;
+
+import io.sluice.mqtt.MqttMetrics;
+import io.sluice.mqtt.feed.MessageLog;
+import io.sluice.mqtt.feed.PartitionId;
+import io.sluice.mqtt.feed.StoredMessage;
+import io.sluice.mqtt.route.Rights;
+import io.sluice.mqtt.share.SharedSubscription;
+import io.sluice.mqtt.state.InFlight;
+import io.sluice.mqtt.state.Receipts;
+import io.sluice.mqtt.state.Resumption;
+import io.sluice.mqtt.state.SessionState;
+import io.sluice.mqtt.state.Subscription;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/**
+ * Decides what one connection sends next, without thread or socket. Packets of the previous connection come first. Retained
+ * messages follow what waited before their subscription. The log and the shared subscriptions take turns.
+ */
+public final class Delivery {
+    /** Then the other connections of the thread get their turn. */
+    private static final int STEPS_MAX = 1_000;
+
+    /**
+     * What a delivery needs of its node.
+     *
+     * @param clock the time of day, as in the timestamps of records
+     */
+    public record Surroundings(MessageLog log, Executor thread, InstantSource clock, MqttMetrics metrics) {}
+
+    private record Member(String name, SharedSubscription group) {}
+
+    private final Surroundings node;
+    private final DeliveryPort port;
+    private final Rights rights;
+    private final SubscriptionSet subscriptions;
+    private final Backlog backlog;
+    private final Window window;
+    private final ArrayDeque<Member> members = new ArrayDeque<>(0);
+
+    /** Messages with QoS 0 from before these positions were published while the client was away. */
+    private Map<PartitionId, Long> resumedAt = Map.of();
+
+    private boolean running;
+    private boolean sending;
+    private boolean yielded;
+    private boolean reading;
+    private boolean readFailed;
+    private boolean progressed;
+    private boolean groupsFirst;
+
+    /** @param lastPacketId the one before the first that this connection uses */
+    public Delivery(
+            Surroundings node,
+            DeliveryPort port,
+            Rights rights,
+            String clientId,
+            int receiveMax,
+            int lastPacketId,
+            Resumption resumption) {
+        this.node = node;
+        this.port = port;
+        this.rights = rights;
+        this.subscriptions = new SubscriptionSet(clientId, resumption.state().subscriptions());
+        this.backlog = new Backlog(resumption);
+        this.window = new Window(port, receiveMax, resumption.state().inFlight(), lastPacketId, this::send);
+    }
+
+    public SubscriptionSet subscriptions() {
+        return subscriptions;
+    }
+
+    /** @param positions where the offers for the session's earlier subscriptions begin */
+    public void resume(Map<PartitionId, Long> positions) {
+        if (subscriptions.all().stream().anyMatch(Subscription::keepsMessages)) {
+            backlog.bridge(positions, node.log()::origin);
+        }
+        backlog.reached(positions);
+        resumedAt = positions;
+        List.copyOf(subscriptions.all()).forEach(each -> subscriptions.put(each, positions));
+    }
+
+    /** While it is false, nothing is sent and matches go on gathering. */
+    public void setRunning(boolean running) {
+        this.running = running;
+        send();
+    }
+
+    /** @param positions where the offers for a new filter begin */
+    public void subscribe(List<Subscription> added, Map<PartitionId, Long> positions) {
+        backlog.reached(positions);
+        Map<PartitionId, Long> since = SubscriptionSet.beyond(positions, backlog.positions());
+        for (Subscription each : added) {
+            Subscription replaced = subscriptions.get(each.name());
+            String retainedAfter =
+                    each.retainedAfter() == null && replaced != null ? replaced.retainedAfter() : each.retainedAfter();
+            subscriptions.put(each.with(replaced == null ? since : replaced.since(), retainedAfter), positions);
+        }
+    }
+
+    public void joined(String name, SharedSubscription group) {
+        members.add(new Member(name, group));
+    }
+
+    public void unsubscribe(String name) {
+        subscriptions.remove(name);
+        members.removeIf(member -> member.name().equals(name));
+    }
+
+    public void offer(StoredMessage message) {
+        backlog.offer(message);
+        send();
+    }
+
+    public void onPubAck(int packetId, boolean refused) {
+        window.onPubAck(packetId, refused);
+        send();
+    }
+
+    public void onPubRec(int packetId, boolean refused) {
+        window.onPubRec(packetId, refused);
+        send();
+    }
+
+    public void onPubComp(int packetId) {
+        window.onPubComp(packetId);
+        send();
+    }
+
+    /** Call it about once a second. */
+    public void tick() {
+        if (!progressed) {
+            backlog.release();
+        }
+        progressed = false;
+        if (readFailed) {
+            readFailed = false;
+            send();
+        }
+    }
+
+    public SessionState snapshot(Receipts receipts) {
+        Map<PartitionId, Long> positions = backlog.positions();
+        return new SessionState(subscriptions.snapshot(positions), positions, window.snapshot(), receipts);
+    }
+
+    /** Sends what the window and the socket have room for. */
+    public void send() {
+        if (sending || yielded) {
+            return;
+        }
+        sending = true;
+        for (int steps = 0; running && window.write() && window.hasRoom() && step(); steps++) {
+            progressed = true;
+            if (steps == STEPS_MAX) {
+                yielded = true;
+                node.thread().execute(() -> {
+                    yielded = false;
+                    send();
+                });
+                break;
+            }
+        }
+        sending = false;
+    }
+
+    /** False if there is nothing to do for now. */
+    private boolean step() {
+        if (window.nextToRepeat() != null) {
+            return repeat(window.nextToRepeat());
+        }
+        groupsFirst = !groupsFirst;
+        return groupsFirst ? fromGroups() || fromLog() : fromLog() || fromGroups();
+    }
+
+    private boolean fromLog() {
+        SubscriptionSet.DueRetained due = subscriptions.dueRetained();
+        if (due != null && !backlog.beginsBefore(due.before())) {
+            port.changed();
+            deliver(subscriptions.nextRetained(node.log()), true, null);
+            return true;
+        }
+        StoredMessage next = backlog.poll();
+        if (next == null) {
+            readBacklog();
+            return false;
+        } else if (next.message().qos() > 0) {
+            port.changed();
+        }
+        deliver(wanted(next), false, null);
+        return true;
+    }
+
+    private SubscriptionSet.Match wanted(StoredMessage stored) {
+        SubscriptionSet.Match match = subscriptions.match(stored, false);
+        return match != null && match.qos() == 0 && stored.offset() < resumedAt.getOrDefault(stored.partition(), 0L)
+                ? null
+                : match;
+    }
+
+    private boolean fromGroups() {
+        for (int left = members.size(); left > 0; left--) {
+            Member member = members.remove();
+            members.add(member);
+            SharedSubscription.Lease lease = member.group().poll();
+            if (lease != null) {
+                Subscription subscription = subscriptions.get(member.name());
+                StoredMessage stored = lease.message();
+                boolean retain =
+                        subscription.retainAsPublished() && stored.message().retain();
+                deliver(SubscriptionSet.matchOf(subscription, stored, 1, retain), false, lease);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void deliver(SubscriptionSet.Match match, boolean retained, SharedSubscription.Lease lease) {
+        if (match == null) {
+            return;
+        }
+        int packetId = match.qos() == 0 ? 0 : window.nextPacketId();
+        Outgoing packet =
+                new Outgoing(match.stored(), match.qos(), match.retain(), false, packetId, match.identifiers());
+        long expiresAtMs = match.stored().expiresAtMs();
+        if (expiresAtMs != Long.MAX_VALUE && node.clock().millis() > expiresAtMs) {
+            node.metrics().skipped(MqttMetrics.Skip.EXPIRED);
+            if (lease != null) {
+                lease.accept();
+            }
+        } else if (maySend(packet)) {
+            window.add(packet, retained, lease);
+        } else if (lease != null) {
+            lease.release();
+        }
+    }
+
+    private boolean maySend(Outgoing packet) {
+        if (!rights.mayReceive(packet.stored().message().topic())) {
+            node.metrics().skipped(MqttMetrics.Skip.DENIED);
+            return false;
+        } else if (!port.fits(packet)) {
+            node.metrics().skipped(MqttMetrics.Skip.TOO_LARGE);
+            return false;
+        }
+        return true;
+    }
+
+    private boolean repeat(InFlight inFlight) {
+        StoredMessage retained =
+                inFlight.retainedTopic() == null ? null : node.log().retained(inFlight.retainedTopic());
+        if (inFlight.released()) {
+            window.repeat(null);
+        } else if (retained != null
+                && retained.offset() == inFlight.offset()
+                && retained.partition().equals(inFlight.partition())) {
+            repeat(inFlight, retained);
+        } else {
+            read(inFlight.partition(), inFlight.offset(), chunk -> {
+                if (inFlight.equals(window.nextToRepeat())) {
+                    chunk.messages().stream()
+                            .findFirst()
+                            .filter(first -> first.offset() == inFlight.offset())
+                            .ifPresentOrElse(found -> repeat(inFlight, found), () -> {
+                                port.missed(inFlight.partition(), inFlight.offset());
+                                window.repeat(null);
+                            });
+                }
+            });
+            return false;
+        }
+        return true;
+    }
+
+    /** The message is sent even if its subscription has ended meanwhile. */
+    private void repeat(InFlight inFlight, StoredMessage stored) {
+        boolean retained = inFlight.retainedTopic() != null;
+        SubscriptionSet.Match match = Objects.requireNonNullElse(
+                subscriptions.match(stored, retained), new SubscriptionSet.Match(stored, 0, retained, List.of()));
+        Outgoing packet =
+                new Outgoing(stored, inFlight.qos(), match.retain(), true, inFlight.packetId(), match.identifiers());
+        window.repeat(maySend(packet) ? packet : null);
+    }
+
+    private void readBacklog() {
+        PartitionId partition = reading || readFailed ? null : backlog.nextToRead();
+        if (partition != null) {
+            long from = backlog.firstNoted(partition);
+            read(partition, from, chunk -> {
+                if (chunk.deleted() || chunk.next() == Long.MAX_VALUE) {
+                    port.missed(partition, from);
+                }
+                backlog.fill(partition, chunk, message -> wanted(message) != null);
+                progressed = true;
+                port.changed();
+            });
+        }
+    }
+
+    private void read(PartitionId partition, long offset, Consumer<MessageLog.Chunk> then) {
+        if (reading || readFailed) {
+            return;
+        }
+        reading = true;
+        node.log().read(partition, offset).whenComplete((chunk, failure) -> node.thread()
+                .execute(() -> {
+                    reading = false;
+                    readFailed = failure != null;
+                    if (!readFailed) {
+                        then.accept(chunk);
+                        send();
+                    }
+                }));
+    }
+}

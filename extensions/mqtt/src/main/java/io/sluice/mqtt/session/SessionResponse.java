@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.mqtt.session;
+
+import io.sluice.actors.coordinator.Response;
+import io.sluice.log.ErrorCode;
+import io.sluice.mqtt.message.Reason;
+import io.sluice.mqtt.state.Resumption;
+
+/** The answer to a {@link SessionRequest}. */
+public sealed interface SessionResponse extends Response {
+    @Override
+    default SessionResponse failed(ErrorCode error) {
+        return new Failed(error);
+    }
+
+    enum Done implements SessionResponse {
+        INSTANCE
+    }
+
+    /** The connection owns the session, and its will is committed. */
+    record Accepted(boolean sessionPresent, Resumption resumption) implements SessionResponse {}
+
+    record Described(Clients.Page page) implements SessionResponse {}
+
+    /** The request will never succeed. */
+    record Refused(Reason reason) implements SessionResponse {}
+
+    /** The coordinator did not answer, so the request may or may not have had its effect. */
+    record Failed(ErrorCode error) implements SessionResponse {}
+}
