@@ -36,7 +36,6 @@ public final class MqttMetrics {
     public final AtomicInteger connections = new AtomicInteger();
     public final AtomicLong outputBytes = new AtomicLong();
     public final LongAdder sessions = new LongAdder();
-    public final LongAdder stored = new LongAdder();
     public final LongAdder refused = new LongAdder();
     public final LongAdder delivered = new LongAdder();
     public final LongAdder gaps = new LongAdder();
@@ -65,7 +64,6 @@ public final class MqttMetrics {
         meters.gauge("mqtt.connections", "MQTT connections on this node", connections::get);
         meters.gauge("mqtt.output.bytes", "Bytes that wait for full MQTT sockets", outputBytes::get);
         meters.gauge("mqtt.sessions", "MQTT sessions that this node coordinates", sessions::sum);
-        meters.counter("mqtt.messages.stored", "Messages of MQTT clients that were committed", stored);
         meters.counter("mqtt.messages.refused", "Messages of MQTT clients that were refused or timed out", refused);
         meters.counter("mqtt.messages.delivered", "Messages that were sent to MQTT clients", delivered);
         meters.counter("mqtt.session.gaps", "Ranges of records that were deleted before a session got them", gaps);

@@ -123,7 +123,9 @@ final class Receiver {
     }
 
     private void answer(int packetId, Message message, Reason result) {
-        (result.isFailure() ? node.metrics().refused : node.metrics().stored).increment();
+        if (result.isFailure()) {
+            node.metrics().refused.increment();
+        }
         if (result.code() == Reason.SERVER_UNAVAILABLE
                 || (result.isFailure() && (message.qos() == 0 || !session.isVersion5()))) {
             session.close(result);
