@@ -51,3 +51,9 @@ spec:
       port: 8080
       targetPort: http
       protocol: TCP
+    {{- with include "sluice.mqtt" . | fromYaml }}
+    - name: {{ .name }}
+      port: {{ .port }}
+      targetPort: {{ .name }}
+      protocol: TCP
+    {{- end }}
