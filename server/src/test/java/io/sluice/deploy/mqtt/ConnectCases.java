@@ -62,6 +62,17 @@ abstract class ConnectCases extends ConformanceCases {
     }
 
     @BothVersions
+    @DisplayName("[MQTT-3.1.3-8] [3.1.1: MQTT-3.1.3-9] a client id that is too long is refused")
+    void longId(Version version) {
+        RawMqtt refused = open(version);
+
+        Packet connAck = refused.tryConnect(client("x".repeat(65_535)));
+
+        assertThat(connAck.reason()).isEqualTo(version == V5 ? 0x85 : 2);
+        assertThat(refused.untilClosed()).isEmpty();
+    }
+
+    @BothVersions
     @DisplayName("[MQTT-3.1.3-6] [3.1.1: MQTT-3.1.3-6] clients without an id do not replace each other")
     void emptyIds(Version version) {
         RawMqtt first = connect(version, client("")).subscribe(topic, 1);
