@@ -34,14 +34,17 @@ final class SubscriptionChanges {
         this.delivery = delivery;
     }
 
-    /** Registers the subscriptions of a session that has been resumed. */
+    /**
+     * Registers the subscriptions of a session that has been resumed. The feed catches up first: no position is saved for
+     * QoS 0, so a node that lags would send again what the previous one has sent.
+     */
     void resume(Runnable then) {
         Collection<Subscription> all = delivery.subscriptions().all();
         if (all.isEmpty()) {
             then.run();
             return;
         }
-        session.node.feed().change(session, filtersOf(all), List.of(), false, positions -> {
+        session.node.feed().change(session, filtersOf(all), List.of(), true, positions -> {
             if (session.isEnding()) {
                 return;
             }
