@@ -164,6 +164,19 @@ class StoredDataIT {
     }
 
     @Test
+    void aStoredMqttSessionContinuesWithItsWillAndRetainedMessage(@TempDir Path data) throws Exception {
+        StoredVersion.unpack("version-1-level-14", data);
+
+        // The log forgets the session's producer, however old the data is.
+        try (SluiceBroker broker = SampleMqtt.builder(data)
+                .config("producer.id.expiration.ms", "1")
+                .config("producer.id.expiration.check.interval.ms", "10")
+                .start()) {
+            new SampleMqtt("truck").assertComplete(broker);
+        }
+    }
+
+    @Test
     void aStoredUserLogsInAndFindsItsAclAndQuota(@TempDir Path data) throws Exception {
         StoredVersion.unpack("version-1-level-5", data);
 
