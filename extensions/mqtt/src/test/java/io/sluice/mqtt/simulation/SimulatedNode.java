@@ -1,0 +1,225 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.mqtt.simulation;
+
+import io.sluice.log.ErrorCode;
+import io.sluice.mqtt.MqttLimits;
+import io.sluice.mqtt.client.NodeParts;
+import io.sluice.mqtt.feed.Feed;
+import io.sluice.mqtt.feed.PartitionId;
+import io.sluice.mqtt.feed.StoredMessage;
+import io.sluice.mqtt.message.Message;
+import io.sluice.mqtt.message.Reason;
+import io.sluice.mqtt.message.TopicFilter;
+import io.sluice.mqtt.publish.Publisher;
+import io.sluice.mqtt.session.Owner;
+import io.sluice.mqtt.session.SessionAccess;
+import io.sluice.mqtt.session.SessionRequest;
+import io.sluice.mqtt.session.SessionResponse;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/** One process of a node: its lagging feed, its writes, and its requests to the coordinator. */
+final class SimulatedNode implements Feed, Publisher, SessionAccess {
+    static final int RECEIVE_MAX = 4;
+
+    private static final MqttLimits LIMITS =
+            new MqttLimits(100, 100, 10_000, 1 << 20, RECEIVE_MAX, 100, 3_600, 0, 0, 0);
+
+    final Owner.NodeProcess process;
+    final NodeParts parts;
+    boolean alive = true;
+
+    private final Simulation world;
+    private final Scheduler time;
+    private final Executor reader;
+    private final Executor writer;
+    private final Executor relay;
+    private final int[] positions;
+    private final Map<Subscriber, Set<TopicFilter>> filters = new LinkedHashMap<>();
+
+    SimulatedNode(Simulation world, int id) {
+        this.world = world;
+        this.time = world.time;
+        this.process = new Owner.NodeProcess(id, world.nextId());
+        this.reader = time.link();
+        this.writer = time.link();
+        this.relay = time.link();
+        this.positions = new int[world.log.ids.size()];
+        for (int partition = 0; partition < positions.length; partition++) {
+            int end = world.log.partitions.get(partition).size();
+            positions[partition] = time.below(end + 1);
+            follow(partition, end);
+        }
+        this.parts = new NodeParts(
+                this,
+                this,
+                this,
+                LIMITS,
+                world.metrics,
+                this::run,
+                () -> Instant.ofEpochMilli(time.nowMs),
+                () -> new UUID(0, world.nextId()));
+    }
+
+    void run(Runnable task) {
+        time.after(0, () -> {
+            if (alive) {
+                task.run();
+            }
+        });
+    }
+
+    void follow(int partition, int end) {
+        reader.execute(() -> {
+            while (positions[partition] < end) {
+                StoredMessage next = world.log.partitions.get(partition).get(positions[partition]++);
+                if (next != null) {
+                    pass(next);
+                }
+            }
+        });
+    }
+
+    private void pass(StoredMessage stored) {
+        filters.forEach((subscriber, own) -> {
+            if (own.stream().anyMatch(each -> each.matches(stored.message().topic()))) {
+                run(() -> subscriber.offer(stored));
+            }
+        });
+    }
+
+    @Override
+    public void change(
+            Subscriber subscriber,
+            Collection<TopicFilter> added,
+            Collection<TopicFilter> removed,
+            boolean catchUp,
+            Consumer<Map<PartitionId, Long>> changed) {
+        Set<TopicFilter> own = filters.computeIfAbsent(subscriber, none -> new HashSet<>());
+        Executor when = catchUp ? reader : this::run;
+        when.execute(() -> {
+            if (filters.containsKey(subscriber)) {
+                own.removeAll(removed);
+                own.addAll(added);
+                Map<PartitionId, Long> from = positions();
+                run(() -> changed.accept(from));
+            }
+        });
+    }
+
+    @Override
+    public void leave(Subscriber subscriber) {
+        filters.remove(subscriber);
+    }
+
+    @Override
+    public Map<PartitionId, Long> positions() {
+        Map<PartitionId, Long> all = new LinkedHashMap<>();
+        world.log.ids.forEach(id -> all.put(id, (long) positions[id.partition()]));
+        return Collections.unmodifiableMap(all);
+    }
+
+    @Override
+    public CompletionStage<Chunk> read(PartitionId partition, long offset) {
+        return world.log.read(partition, offset);
+    }
+
+    @Override
+    public CompletionStage<Void> start() {
+        return CompletableFuture.completedStage(null);
+    }
+
+    @Override
+    public long origin(PartitionId partition) {
+        return 0;
+    }
+
+    @Override
+    public boolean admitsRetained(Message message) {
+        return true;
+    }
+
+    @Override
+    public StoredMessage nextRetained(TopicFilter filter, String afterTopic) {
+        return null;
+    }
+
+    @Override
+    public StoredMessage retained(String topic) {
+        return null;
+    }
+
+    @Override
+    public int partitionOf(Message message) {
+        return world.log.partitionOf(message);
+    }
+
+    @Override
+    public void publish(Message message, Executor executor, Consumer<Reason> result) {
+        boolean early = world.mistake == Mistake.ACKNOWLEDGES_BEFORE_THE_COMMIT;
+        write(message, null, 0, early, reason -> executor.execute(() -> result.accept(reason)));
+    }
+
+    @Override
+    public void publishOnce(
+            Message message,
+            String producer,
+            long sequence,
+            int partition,
+            Executor executor,
+            Consumer<Reason> result) {
+        long number = world.mistake == Mistake.GIVES_A_REPEAT_A_NEW_SEQUENCE ? world.nextId() : sequence;
+        write(message, producer, number, false, reason -> executor.execute(() -> result.accept(reason)));
+    }
+
+    /** @param early whether to report success at once, which is a mistake */
+    void write(Message message, String producer, long sequence, boolean early, Consumer<Reason> result) {
+        if (early) {
+            result.accept(Reason.SUCCESS);
+        }
+        world.log.write(writer, message, producer, sequence, early ? ignored -> {} : result);
+    }
+
+    @Override
+    public CompletableFuture<SessionResponse> ask(SessionRequest request) {
+        CompletableFuture<SessionResponse> result = new CompletableFuture<>();
+        attempt(request, result);
+        return result;
+    }
+
+    private void attempt(SessionRequest request, CompletableFuture<SessionResponse> result) {
+        if (!alive || result.isDone()) {
+            return;
+        }
+        Consumer<SessionResponse> onResponse = response -> {
+            if (response instanceof SessionResponse.Failed
+                    && (request instanceof SessionRequest.Disconnect || !time.fault(10))) {
+                time.after(20 + time.below(500), () -> attempt(request, result));
+            } else {
+                result.complete(response);
+            }
+        };
+        boolean lost = time.fault(4);
+        if (lost) {
+            SessionResponse timeout = new SessionResponse.Failed(ErrorCode.REQUEST_TIMED_OUT);
+            time.after(time.below(Scheduler.SLOW_MS), () -> onResponse.accept(timeout));
+        }
+        if (!lost || time.fault(70)) {
+            relay.execute(() -> world.coordinator.submit(request, response -> {
+                if (!lost) {
+                    time.after(time.latencyMs(), () -> onResponse.accept(response));
+                }
+            }));
+        }
+    }
+}
