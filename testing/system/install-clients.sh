@@ -12,12 +12,17 @@ mkdir -p "$dir"; dir=$(cd "$dir" && pwd)
 packages=(kcat python3-kafka python3-confluent-kafka python3-snappy python3-lz4 python3-zstandard)
 # the database that Debezium reads; the test starts its own server
 packages+=(postgresql)
+# MQTT's clients, and the broker that Sluice is compared with; the test starts its own
+packages+=(mosquitto-clients python3-paho-mqtt mosquitto)
 command -v npm >/dev/null || packages+=(npm)
 installed() { dpkg-query -W -f '${Status}\n' "${packages[@]}" 2>/dev/null | grep -c 'install ok installed' || true; }
 if [ "$(installed)" -ne ${#packages[@]} ]; then
   as_root=(); [ "$(id -u)" -eq 0 ] || as_root=(sudo)
   "${as_root[@]}" apt-get update -qq
+  had_mosquitto=no; [ ! -x /usr/sbin/mosquitto ] || had_mosquitto=yes
   DEBIAN_FRONTEND=noninteractive "${as_root[@]}" apt-get install -y -qq --no-install-recommends "${packages[@]}"
+  # the package starts a service on port 1883, which the guide to MQTT needs
+  [ "$had_mosquitto" = yes ] || [ ! -d /run/systemd/system ] || "${as_root[@]}" systemctl disable --now mosquitto
 fi
 
 # a folder is complete when its marker is there, so a second call costs nothing
@@ -53,6 +58,7 @@ node_modules() { # NAME
 }
 once "$dir/kafkajs" node_modules kafkajs
 once "$dir/ws" node_modules ws
+once "$dir/mqtt" node_modules mqtt
 once "$dir/schema-registry" node_modules schema-registry
 conda_forge() { # FOLDER PACKAGE..
   rmdir "$1" # micromamba creates the folder itself
@@ -66,4 +72,5 @@ kcat -V | grep Version
 /usr/bin/python3 -c 'import kafka, confluent_kafka as c; print("python3-kafka", kafka.__version__); print("python3-confluent-kafka", c.version()[0], "librdkafka", c.libversion()[0])'
 node -p '"kafkajs " + require(process.argv[1] + "/kafkajs/node_modules/kafkajs/package.json").version' "$dir"
 node -p '"ws " + require(process.argv[1] + "/ws/node_modules/ws/package.json").version' "$dir"
-dpkg-query -W postgresql
+node -p '"mqtt " + require(process.argv[1] + "/mqtt/node_modules/mqtt/package.json").version' "$dir"
+dpkg-query -W postgresql mosquitto mosquitto-clients python3-paho-mqtt
