@@ -107,6 +107,9 @@ class MqttSecurityIT {
     @AfterEach
     void endAllSessions() {
         opened.forEach(RawMqtt::close);
+        var connections =
+                broker.broker().metrics().get("sluice.mqtt.connections").gauge();
+        await("no connection is left").pollDelay(Duration.ZERO).until(() -> connections.value() == 0);
         Clients clients = broker.broker().node().service(Clients.class);
         await("no session is left").pollDelay(Duration.ZERO).until(() -> {
             List<ClientSummary> left =
