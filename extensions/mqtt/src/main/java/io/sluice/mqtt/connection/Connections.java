@@ -46,6 +46,7 @@ public final class Connections {
 
     private final InstantSource clock;
     private final Runnable onUse;
+    private final CompletionStage<Void> stopped;
     private final Map<EventLoop, LoopConnections> loops = new ConcurrentHashMap<>();
     private final AtomicLong nextId = new AtomicLong();
     private volatile boolean draining;
@@ -68,6 +69,7 @@ public final class Connections {
         this.clock = context.options().clock();
         this.steadyClock = context.steadyClock();
         this.onUse = onUse;
+        this.stopped = context.system().getWhenTerminated().thenAccept(done -> {});
     }
 
     /** The last handler of a channel that is active. Call it on the channel's thread. */
@@ -95,11 +97,12 @@ public final class Connections {
         loops.values().forEach(loop -> loop.evict(owner, reasonCode));
     }
 
-    /** Disconnects all clients. Completes when their sessions are saved. */
+    /** Disconnects all clients. Completes when their sessions are saved, or when the node has stopped and cannot save them. */
     public CompletionStage<Void> drain() {
         draining = true;
         return CompletableFuture.allOf(
-                loops.values().stream().map(LoopConnections::drain).toArray(CompletableFuture[]::new));
+                        loops.values().stream().map(LoopConnections::drain).toArray(CompletableFuture[]::new))
+                .acceptEither(stopped, done -> {});
     }
 
     /** Why this node takes no clients at the moment; null if it does. */
