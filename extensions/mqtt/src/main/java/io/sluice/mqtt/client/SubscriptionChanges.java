@@ -44,7 +44,7 @@ final class SubscriptionChanges {
             then.run();
             return;
         }
-        session.node.feed().change(session, filtersOf(all), List.of(), true, positions -> {
+        session.node.feed().change(session, filtersOf(all), List.of(), positions -> {
             if (session.isEnding()) {
                 return;
             }
@@ -149,7 +149,7 @@ final class SubscriptionChanges {
 
     /** Delivery pauses from then on, because clients expect SUBACK before the first message. */
     private void register(Collection<Subscription> granted, Runnable then) {
-        session.node.feed().change(session, filtersOf(granted), List.of(), true, positions -> {
+        session.node.feed().change(session, filtersOf(granted), List.of(), positions -> {
             delivery.setRunning(false);
             delivery.subscribe(List.copyOf(granted), positions);
             then.run();
@@ -162,7 +162,7 @@ final class SubscriptionChanges {
                 .map(delivery.subscriptions()::get)
                 .filter(Objects::nonNull)
                 .toList();
-        session.node.feed().change(session, List.of(), filtersOf(existing), true, positions -> {
+        session.node.feed().change(session, List.of(), filtersOf(existing), positions -> {
             List<Integer> codes = new ArrayList<>();
             for (String name : names) {
                 codes.add(delivery.subscriptions().get(name) == null ? Reason.NO_SUBSCRIPTION_EXISTED : 0);

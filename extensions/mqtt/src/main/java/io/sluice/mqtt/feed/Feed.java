@@ -23,9 +23,9 @@ public interface Feed extends MessageLog {
     CompletionStage<Void> start();
 
     /**
-     * Changes the filters of a subscriber, after {@link #start} has completed.
+     * Changes the filters of a subscriber, after {@link #start} has completed. It waits first until all that is committed
+     * now has been passed on.
      *
-     * @param catchUp whether to wait first until all that is committed now has been passed on
      * @param changed receives the positions from which the new filters apply: every earlier match has been offered, and
      *     no later one yet
      */
@@ -33,7 +33,6 @@ public interface Feed extends MessageLog {
             Subscriber subscriber,
             Collection<TopicFilter> added,
             Collection<TopicFilter> removed,
-            boolean catchUp,
             Consumer<Map<PartitionId, Long>> changed);
 
     /** Removes all filters of a subscriber, and cancels its changes that still wait. */

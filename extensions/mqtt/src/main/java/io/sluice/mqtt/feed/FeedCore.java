@@ -48,7 +48,6 @@ final class FeedCore {
             Subscriber subscriber,
             List<TopicFilter> added,
             List<TopicFilter> removed,
-            boolean catchUp,
             Consumer<Map<PartitionId, Long>> changed) {}
 
     private static final class Queued {
@@ -261,7 +260,7 @@ final class FeedCore {
         Queued queued = new Queued(change);
         member.changes.add(queued);
         meters.waitingChanges.increment();
-        catchUp.await(change.catchUp() ? partitionsOf(change) : Set.of(), nowMs, () -> {
+        catchUp.await(partitionsOf(change), nowMs, () -> {
             queued.ready = true;
             while (!member.changes.isEmpty() && member.changes.peek().ready) {
                 apply(member, member.changes.remove().change);

@@ -137,10 +137,9 @@ public final class NodeFeed implements Feed {
             Subscriber subscriber,
             Collection<TopicFilter> added,
             Collection<TopicFilter> removed,
-            boolean catchUp,
             Consumer<Map<PartitionId, Long>> changed) {
         actor.tell(new FeedActor.Change(
-                new FeedCore.Change(subscriber, List.copyOf(added), List.copyOf(removed), catchUp, changed)));
+                new FeedCore.Change(subscriber, List.copyOf(added), List.copyOf(removed), changed)));
     }
 
     @Override

@@ -103,8 +103,8 @@ class FeedCoreTest {
             this.world = world;
         }
 
-        Client subscribe(boolean catchUp, String... filters) {
-            world.core.change(new FeedCore.Change(this, filters(filters), List.of(), catchUp, changes::add), 0);
+        Client subscribe(String... filters) {
+            world.core.change(new FeedCore.Change(this, filters(filters), List.of(), changes::add), 0);
             return this;
         }
 
@@ -121,14 +121,23 @@ class FeedCoreTest {
 
     private final World world = new World();
 
-    private Client client(boolean catchUp, String... filters) {
-        return new Client(world).subscribe(catchUp, filters);
+    /** A client whose subscription waits for the leaders' answers. */
+    private Client client(String... filters) {
+        return new Client(world).subscribe(filters);
+    }
+
+    private Client subscribed(String... filters) {
+        Client client = client(filters);
+        while (!world.questions.isEmpty()) {
+            world.core.answered(world.questions.remove(0), 0L);
+        }
+        return client;
     }
 
     @Test
     void anExecutorGetsOneTaskAndASubscriberOneCopy() {
-        Client overlapping = client(false, "a/#", "a/+");
-        Client other = client(false, "b");
+        Client overlapping = subscribed("a/#", "a/+");
+        Client other = subscribed("b");
         world.runLoop();
 
         world.feed(A, List.of(message("a/1", "", false), message("b", "", false), message("c", "", false)));
@@ -161,7 +170,7 @@ class FeedCoreTest {
     @Test
     void slowEventLoopsPauseTheReaderWithinABatch() {
         List<Client> clients =
-                IntStream.range(0, 2_000).mapToObj(i -> client(false, "#")).toList();
+                IntStream.range(0, 2_000).mapToObj(i -> subscribed("#")).toList();
 
         world.feed(
                 A,
@@ -182,8 +191,8 @@ class FeedCoreTest {
 
     @Test
     void changesShareOnlyAQuestionThatBeginsAfterThem() {
-        Client first = client(true, "a");
-        List<Client> later = List.of(client(true, "a"), client(true, "a"));
+        Client first = client("a");
+        List<Client> later = List.of(client("a"), client("a"));
 
         world.core.answered(A, 0L);
         world.core.answered(A, 1L);
@@ -199,8 +208,8 @@ class FeedCoreTest {
 
     @Test
     void anUnavailablePartitionDelaysOnlyItsSubscribersAndNotForEver() {
-        Client stuck = client(true, "#").subscribe(false, "a");
-        Client free = client(true, "a");
+        Client stuck = client("#").subscribe("a");
+        Client free = client("a");
         world.core.answered(A, 0L);
         world.core.answered(A, 0L);
         world.core.answered(B, null);
@@ -219,7 +228,7 @@ class FeedCoreTest {
 
     @Test
     void leavingCancelsWaitingChanges() {
-        Client client = client(false, "a").subscribe(true, "b");
+        Client client = subscribed("a").subscribe("b");
 
         world.core.leave(client);
 
@@ -266,7 +275,7 @@ class FeedCoreTest {
             if (action == 0) {
                 log.add(message(random.nextBoolean() ? "a" : "b", "x", true));
             } else if (action == 1) {
-                committedBefore.put(new Client(run).subscribe(true, "a"), log.size());
+                committedBefore.put(new Client(run).subscribe("a"), log.size());
             } else if (action == 2 && read < log.size()) {
                 run.feed(A, log.subList(read, read + 1 + random.nextInt(log.size() - read)));
                 int last = run.readers.get(A).intValue() - 1;

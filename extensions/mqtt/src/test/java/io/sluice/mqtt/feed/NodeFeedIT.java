@@ -96,7 +96,7 @@ class NodeFeedIT {
 
         Client(String filter) {
             CompletableFuture<Map<PartitionId, Long>> changed = new CompletableFuture<>();
-            feed.change(this, filters(filter), List.of(), true, changed::complete);
+            feed.change(this, filters(filter), List.of(), changed::complete);
             Nodes.await(changed);
         }
 

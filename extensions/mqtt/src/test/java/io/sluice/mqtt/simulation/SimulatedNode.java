@@ -103,11 +103,9 @@ final class SimulatedNode implements Feed, Publisher, SessionAccess {
             Subscriber subscriber,
             Collection<TopicFilter> added,
             Collection<TopicFilter> removed,
-            boolean catchUp,
             Consumer<Map<PartitionId, Long>> changed) {
         Set<TopicFilter> own = filters.computeIfAbsent(subscriber, none -> new HashSet<>());
-        Executor when = catchUp ? reader : this::run;
-        when.execute(() -> {
+        reader.execute(() -> {
             if (filters.containsKey(subscriber)) {
                 own.removeAll(removed);
                 own.addAll(added);
