@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.server;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -26,6 +27,7 @@ import io.sluice.mqtt.MqttLimits;
 import io.sluice.mqtt.connection.Connections;
 import io.sluice.mqtt.connection.Peer;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,7 +69,7 @@ final class MqttListener {
         this.node = node;
         connections = node.service(Connections.class);
         limits = PacketLimits.of(node.settings());
-        socketsMax = MqttLimits.of(node.settings()).connectionsMax() + SOCKETS_MARGIN;
+        socketsMax = socketsMax(MqttLimits.of(node.settings()).connectionsMax(), openFilesMax());
         Meters meters = new Meters(registry, node.id());
         meters.gauge("mqtt.sockets", "open sockets of the MQTT ports", sockets::get);
         meters.counter("mqtt.sockets.refused", "sockets closed at once, because there were too many", socketsRefused);
@@ -78,6 +80,18 @@ final class MqttListener {
                 transport.handlers());
         group.forEach(loop -> watch(loop.terminationFuture(), "the MQTT listener", "a network thread has ended"));
         handshakes = ServerHandshake.threads("sluice-mqtt-tls", socketsMax);
+    }
+
+    /** A tenth of the open files stays free, so that a fleet cannot keep the node from opening its logs. */
+    static int socketsMax(int connectionsMax, long openFilesMax) {
+        return (int) Math.min(connectionsMax + SOCKETS_MARGIN, openFilesMax - openFilesMax / 10);
+    }
+
+    private static long openFilesMax() {
+        return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+                        && unix.getMaxFileDescriptorCount() > 0
+                ? unix.getMaxFileDescriptorCount()
+                : Long.MAX_VALUE;
     }
 
     /** Returns where the port is bound. */
@@ -132,6 +146,11 @@ final class MqttListener {
     private void accepted(Channel channel, Port port) {
         var unused = channel.closeFuture().addListener(closed -> sockets.decrementAndGet());
         if (sockets.incrementAndGet() > socketsMax) {
+            if (socketsRefused.sum() == 0) {
+                LOG.warn(
+                        "closing new MQTT sockets, because {} are open: raise sluice.mqtt.connections.max or ulimit -n",
+                        socketsMax);
+            }
             socketsRefused.increment();
             var unusedClose = channel.close();
             return;
