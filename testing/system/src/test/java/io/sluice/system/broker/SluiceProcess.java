@@ -31,7 +31,8 @@ public final class SluiceProcess implements Broker {
     private static final Duration READY_WITHIN = Duration.ofMinutes(3);
     private static final Duration STOPPED_WITHIN = Duration.ofMinutes(2);
     private static final int LINES_KEPT = 2_000;
-    private static final Pattern READY = Pattern.compile("Sluice \\S+ ready: kafka=(\\S+:(\\d+)) http=(\\S+)");
+    private static final Pattern READY =
+            Pattern.compile("Sluice \\S+ ready: kafka=(\\S+:(\\d+)) http=(\\S+)( mqtts?=\\S+)*");
 
     private final Process process;
     private final ConcurrentLinkedDeque<String> output = new ConcurrentLinkedDeque<>();
