@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # Untried: actionlint checks this file, but it has never run on GitHub.
-# The slow disk of the stages clusters and faults needs cgroup v1, and so does the stage deployment. They fail on a runner without it.
+# The slow disk of the stages slow, clusters and faults needs cgroup v1, and so does the stage deployment. They fail on a runner without it.
 name: CI
 
 on:

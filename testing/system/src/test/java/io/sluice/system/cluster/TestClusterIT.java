@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What tests do to nodes really happens to them. One node is mostly enough to see it. */
-@Tag("soak")
+@Tag("slow")
 class TestClusterIT {
     private static final int TIMEOUT_MS = 500;
     private static final int HEALED_WITHIN_MS = 10_000;
@@ -39,6 +39,7 @@ class TestClusterIT {
 
     @Test
     @Timeout(300)
+    @Tag("soak")
     void aNodeCanBeStoppedKilledPausedAndWiped() throws Exception {
         TestCluster cluster = clusters.start(1, builder -> builder.set("num.partitions", 2));
         TestNode node = cluster.node(1);
@@ -99,6 +100,7 @@ class TestClusterIT {
     @ParameterizedTest
     @EnumSource(names = {"NAMESPACES", "PROXIES"})
     @Timeout(300)
+    @Tag("soak")
     void thePortOfADeadNodeRefusesButNotThroughACut(Network.Kind links) throws IOException {
         // Given
         require(links);
@@ -127,6 +129,7 @@ class TestClusterIT {
 
     @Test
     @Timeout(300)
+    @Tag("soak")
     void aNodeBehindProxiesIsCutOffFromTheOthersAndComesBack() throws Exception {
         // Given
         require(Network.Kind.PROXIES);
@@ -147,6 +150,7 @@ class TestClusterIT {
 
     @Test
     @Timeout(300)
+    @Tag("soak")
     void aDiskCanBeSlowedDown() throws Exception {
         // Given
         TestCluster cluster = clusters.start(1, builder -> {});

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The node that serves a subscriber goes away, again and again: the subscriber goes on elsewhere, and every record comes exactly once, in order of each partition. */
-@Tag("soak")
+@Tag("slow")
 class ServingNodeIT {
     private static final String TOPIC = "orders";
     private static final int PARTITIONS = 6;
@@ -64,6 +64,7 @@ class ServingNodeIT {
 
     @Test
     @Timeout(600)
+    @Tag("soak")
     void sluiceClientSeesEveryRecordOnceThoughItsNodeIsKilled() throws Exception {
         killWhileItReads(
                 nodes -> SubscriberProcess.java(TOPIC, nodes),
@@ -110,6 +111,7 @@ class ServingNodeIT {
     /** Nobody closes the connection, and nothing comes over it any more. */
     @Test
     @Timeout(300)
+    @Tag("soak")
     void aNodeThatStandsStillIsLeftAndMayComeBackToLife() throws Exception {
         // Given
         TestCluster cluster = threeNodes();
@@ -143,6 +145,7 @@ class ServingNodeIT {
 
     @Test
     @Timeout(300)
+    @Tag("soak")
     void aNodeThatStopsSaysByeAndTheBrowserGoesOnElsewhere() throws Exception {
         stopWhileItReads(nodes -> SubscriberProcess.javascript(folder, TOPIC, nodes), (reader, others) -> {
             List<Said> byes = reader.frames("bye");
@@ -153,6 +156,7 @@ class ServingNodeIT {
 
     @Test
     @Timeout(300)
+    @Tag("soak")
     void aNodeThatStopsSaysByeAndSluiceClientGoesOnElsewhere() throws Exception {
         stopWhileItReads(nodes -> SubscriberProcess.java(TOPIC, nodes), (reader, others) -> reader.said("lost").stream()
                 .filter(lost -> lost.text().contains("asked the client to reconnect"))
@@ -193,8 +197,7 @@ class ServingNodeIT {
                 long tookMs = resumedAfter(reader, heard.get(stop - 1).ms());
                 resumed.add(tookMs);
                 System.out.printf(
-                        "%s stopped: subscribed again %d ms after bye (open: %s); longest time without a record %d"
-                                + " ms%n",
+                        "%s stopped: subscribed again %d ms after bye (open: %s); longest time without a record %d ms%n",
                         serving,
                         tookMs,
                         after(reader.said("open"), heard.get(stop - 1).ms()),

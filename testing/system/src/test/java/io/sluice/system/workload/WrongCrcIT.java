@@ -24,7 +24,7 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Random faults seldom change a byte that is read before its repair. Here a real consumer always meets one. */
-@Tag("soak")
+@Tag("slow")
 class WrongCrcIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
