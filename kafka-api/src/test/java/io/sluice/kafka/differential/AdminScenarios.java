@@ -7,7 +7,6 @@ import static io.sluice.kafka.differential.Topologies.stateful;
 import static io.sluice.kafka.differential.Topologies.topic;
 import static io.sluice.kafka.differential.Topologies.topology;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -40,8 +39,6 @@ import org.apache.kafka.common.message.ShareGroupDescribeResponseData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
-import org.apache.kafka.common.message.StreamsGroupDescribeResponseData;
-import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.DescribedGroup;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -63,10 +60,7 @@ final class AdminScenarios {
         var request = new StreamsGroupDescribeRequestData()
                 .setGroupIds(List.of(group.id, "missing", ""))
                 .setIncludeAuthorizedOperations(true);
-        group.call(request, new StreamsGroupDescribeResponseData(), 0).groups().stream()
-                .sorted(Comparator.comparing(DescribedGroup::groupId))
-                .forEach(described ->
-                        group.same("description", Descriptions.sorted(described).setErrorMessage(null)));
+        group.descriptions(request).forEach(described -> group.same("description", described.setErrorMessage(null)));
     }
 
     @Scenario

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -93,12 +94,18 @@ final class Group {
     }
 
     DescribedGroup description() {
+        return descriptions(new StreamsGroupDescribeRequestData().setGroupIds(List.of(id)))
+                .get(0);
+    }
+
+    /** Returns them in the order of the group ids. */
+    List<DescribedGroup> descriptions(StreamsGroupDescribeRequestData request) {
         // Kafka shows a new plan only after its coordinator has written another record, for whichever group.
         uncompared(() -> Offsets.commit(another("bystander").member("", null), -1, "one", 0));
-        var request = new StreamsGroupDescribeRequestData().setGroupIds(List.of(id));
-        return Descriptions.sorted(call(request, new StreamsGroupDescribeResponseData(), 0)
-                .groups()
-                .get(0));
+        return call(request, new StreamsGroupDescribeResponseData(), 0).groups().stream()
+                .map(Descriptions::sorted)
+                .sorted(Comparator.comparing(DescribedGroup::groupId))
+                .toList();
     }
 
     /** Compares every field of the description but the error message. */

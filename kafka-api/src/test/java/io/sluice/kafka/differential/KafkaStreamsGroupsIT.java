@@ -20,9 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -41,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
 class KafkaStreamsGroupsIT {
     static final int NEVER_MS = 3_600_000;
     static final int MEMBERS_MAX = 5;
-    private static final int SCENARIOS_AT_ONCE = 6;
 
     private static final List<Method> SCENARIOS = Stream.of(
                     HeartbeatScenarios.class,
@@ -54,7 +50,9 @@ class KafkaStreamsGroupsIT {
                     AdminScenarios.class)
             .flatMap(type -> Stream.of(type.getDeclaredMethods()))
             .filter(method -> method.isAnnotationPresent(Scenario.class))
-            .sorted(Comparator.comparing(Method::toString))
+            .sorted(Comparator.comparing((Method method) ->
+                            method.getAnnotation(Scenario.class).last())
+                    .thenComparing(Method::toString))
             .toList();
 
     private static Map<Method, Transcript> ofKafka;
@@ -136,7 +134,6 @@ class KafkaStreamsGroupsIT {
 
     private static Map<Method, Transcript> runAll(int port) throws Exception {
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-        ExecutorService threads = Executors.newFixedThreadPool(SCENARIOS_AT_ONCE);
         try (RawClient client = await().ignoreExceptions().until(() -> new RawClient(address), Objects::nonNull);
                 Admin admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + port))) {
             var setup = new Group("setup", admin, client, new Transcript());
@@ -146,20 +143,11 @@ class KafkaStreamsGroupsIT {
                     found -> found.errorCode() == 0);
             setup.createTopics(Topologies.SHARED);
             Map<Method, Transcript> transcripts = new HashMap<>();
-            for (boolean last : List.of(false, true)) {
-                Map<Method, Future<Transcript>> running = new HashMap<>();
-                SCENARIOS.stream()
-                        .filter(scenario ->
-                                scenario.getAnnotation(Scenario.class).last() == last)
-                        .forEach(
-                                scenario -> running.put(scenario, threads.submit(() -> run(scenario, admin, address))));
-                for (var scenario : running.entrySet()) {
-                    transcripts.put(scenario.getKey(), scenario.getValue().get());
-                }
+            // They run one at a time, because the records of one group change what Kafka says about another.
+            for (Method scenario : SCENARIOS) {
+                transcripts.put(scenario, run(scenario, admin, address));
             }
             return transcripts;
-        } finally {
-            threads.shutdownNow();
         }
     }
 

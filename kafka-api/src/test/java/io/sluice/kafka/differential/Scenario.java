@@ -7,6 +7,6 @@ import java.lang.annotation.RetentionPolicy;
 /** Marks a static method that takes a {@link Group}. It runs once against each broker. */
 @Retention(RetentionPolicy.RUNTIME)
 @interface Scenario {
-    /** Whether it changes the whole broker, and so must wait until the others have ended. */
+    /** Whether it changes the whole broker, and so must run after the others. */
     boolean last() default false;
 }
