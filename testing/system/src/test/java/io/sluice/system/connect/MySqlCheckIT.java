@@ -6,11 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.system.clients.Command;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Bad input for {@code sluice connect create --from mysql://}, and added tables, with a real MySQL. */
 @Tag("connect")
@@ -98,6 +102,19 @@ class MySqlCheckIT {
         assertThat(created.errors())
                 .contains("tree.child.Follows: a copy may miss", "tree.child.born, tree.parent.born: the snapshot")
                 .doesNotContain("holds");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aChangeArrivesWholeAlthoughItsTaskFailsInTheMiddle(InterruptedChange change) {
+        String name = change.database();
+        mysql.sql("mysql", "CREATE DATABASE " + name);
+        mysql.sql(name, InterruptedChange.TABLE);
+        List<String> arguments = new ArrayList<>(List.of(name, "--from", server + "/" + name));
+        change.settings().forEach((key, value) -> arguments.add(key + "=" + value));
+        sluice.create(arguments.toArray(String[]::new));
+
+        change.assertThatEachRecordArrivesOnce(sluice, name, name + "." + name + ".t", sql -> mysql.sql(name, sql));
     }
 
     private static void assertOperations(String topic, String... operations) {

@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A source neither harms PostgreSQL nor misses a table unnoticed. */
 abstract class SourceCheckCases {
@@ -184,6 +186,17 @@ abstract class SourceCheckCases {
     @Test
     void anAddedTableGetsOneSnapshotAlthoughTheWorkerIsKilled() {
         addTable("killed", () -> sluice.node.worker().orElseThrow().destroyForcibly());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aChangeArrivesWholeAlthoughItsTaskFailsInTheMiddle(InterruptedChange change) {
+        database(change.database(), InterruptedChange.TABLE);
+        Map<String, String> settings = settings();
+        settings.putAll(change.settings());
+        sluice.node.create(name, settings);
+
+        change.assertThatEachRecordArrivesOnce(sluice, name, name + ".public.t", this::sql);
     }
 
     private void addTable(String database, Runnable interruption) {

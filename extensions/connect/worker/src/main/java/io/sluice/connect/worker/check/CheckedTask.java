@@ -60,6 +60,7 @@ final class CheckedTask extends SourceTask {
     private AddedSnapshot snapshot;
     private Coverage afterSnapshot;
     private NewTables newTables;
+    private WholeChanges changes;
     private boolean isPrepared;
     private boolean hasSentRecords;
     private boolean isInFirstSnapshot;
@@ -208,6 +209,7 @@ final class CheckedTask extends SourceTask {
 
     private void startStream() {
         stream.initialize(context);
+        changes = new WholeChanges(stream, settings);
         isStreaming = true;
         stream.start(forDebezium);
     }
@@ -260,7 +262,7 @@ final class CheckedTask extends SourceTask {
             startStream();
         }
         recordSnapshot();
-        return truncates.apply(forDebezium, stream.poll());
+        return truncates.apply(forDebezium, changes.poll());
     }
 
     private boolean haveWritersEnded() {
