@@ -98,7 +98,14 @@ function expecting(pattern) {
   expected = pattern;
 }
 
-const launch = () => chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-dev-shm-usage'] });
+/**
+ * With `ignoreHTTPSErrors` alone, Chromium restarts a request whenever a handshake meets the test's own certificate.
+ * After too many restarts it fails with ERR_TOO_MANY_RETRIES. Playwright's own requests still need that option.
+ */
+const launch = () => chromium.launch({
+  executablePath,
+  args: ['--no-sandbox', '--disable-dev-shm-usage', '--ignore-certificate-errors'],
+});
 
 async function open(browser, options, address = base) {
   const context = await browser.newContext({ viewport: DESK, timezoneId: 'UTC', locale: 'en-GB', ...options });

@@ -14,7 +14,7 @@ const SHOP = 'http://127.0.0.1:3000';
  * @param {string} name
  */
 async function signIn(browser, name) {
-  const context = await browser.newContext({ ignoreHTTPSErrors: true, viewport: { width: 800, height: 420 } });
+  const context = await browser.newContext({ viewport: { width: 800, height: 420 } });
   context.setDefaultTimeout(90_000);
   const page = await context.newPage();
   const frames = [];
@@ -68,7 +68,8 @@ async function visit(browser) {
   console.log('ok signing out ends the other tab');
 }
 
-chromium.launch({ executablePath: '/usr/bin/chromium', args: ['--no-sandbox', '--disable-dev-shm-usage'] })
+const args = ['--no-sandbox', '--disable-dev-shm-usage', '--ignore-certificate-errors'];
+chromium.launch({ executablePath: '/usr/bin/chromium', args })
   .then((browser) => visit(browser).finally(() => browser.close()))
   .catch((error) => {
     console.log(error.stack);
