@@ -28,7 +28,7 @@ final class WholeChanges {
         sendsTombstones = !settings.choice("tombstones.on.delete", "true").equals("false");
         // MySQL's connector skips events of the log and not records, so it still sends the insert of a changed key.
         sendsNewKeys = !settings.isPostgres()
-                || !settings.choice("skipped.operations", "").matches("(.*,)?\\s*c\\s*(,.*)?");
+                || !NameList.split(settings.choice("skipped.operations", "")).contains("c");
     }
 
     List<SourceRecord> poll() throws InterruptedException {
