@@ -3,10 +3,13 @@ package io.sluice.system.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.system.cluster.Clusters;
 import io.sluice.system.cluster.TestCluster;
+import io.sluice.testing.Patience;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -64,6 +67,32 @@ class QueriesIT {
                         .at("/results/0/rows")
                         .toString())
                 .isEqualTo("[]");
+    }
+
+    @Test
+    void aQueryThatHasCaughtUpCommitsEarlyUnlessItsUserHasChosenTheInterval() throws Exception {
+        // Given
+        sql.run("""
+                CREATE STREAM taps (id INT KEY, n INT) WITH (kafka_topic = 'taps', partitions = 2, value_format = 'JSON');
+                CREATE TABLE prompt AS SELECT id, COUNT(*) AS n FROM taps GROUP BY id;
+                SET 'commit.interval.ms' = '99000';
+                CREATE TABLE merged AS SELECT id, COUNT(*) AS n FROM taps GROUP BY id;
+                CREATE STREAM changes (id INT KEY, n BIGINT) WITH (kafka_topic = 'MERGED', value_format = 'JSON');
+                """);
+        await().until(() -> sql.query("MERGED").get("state").asText(), "running"::equals);
+
+        // When each row waits for the result of the last, which would take too long with a commit each second
+        assertTimeoutPreemptively(Patience.WITHIN, () -> {
+            for (int n = 1; n <= 100; n++) {
+                sql.run("INSERT INTO taps VALUES (1, 1)");
+                await().pollInterval(Duration.ofMillis(10))
+                        .until(() -> sql.rows("SELECT n FROM prompt WHERE id = 1"), List.of("[" + n + "]")::equals);
+            }
+        });
+
+        // Then the other has committed at most once before its end
+        sql.run("PAUSE " + sql.query("MERGED").get("id").asText());
+        assertThat(sql.rows("SELECT n FROM changes")).hasSizeBetween(1, 2);
     }
 
     @Test

@@ -69,8 +69,9 @@ public final class MemoryInput implements Input {
     }
 
     @Override
-    public void endTurn(Watermark done) {
+    public boolean endTurn(Watermark done) {
         emitted = done;
+        return false;
     }
 
     @Override

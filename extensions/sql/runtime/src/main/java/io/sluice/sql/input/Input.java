@@ -25,8 +25,11 @@ public interface Input {
 
     Watermark watermark();
 
-    /** @param emitted the last watermark for which all results have been written */
-    void endTurn(Watermark emitted);
+    /**
+     * @param emitted the last watermark for which all results have been written
+     * @return whether the task should commit now, and not wait for its interval
+     */
+    boolean endTurn(Watermark emitted);
 
     /** Whether all that is known to exist has been processed. */
     boolean isIdle();

@@ -54,6 +54,13 @@ public record Job(
         return plan.has(Timing::needsOrder) || new Lineage(catalog.get()).isRead(name);
     }
 
+    /** A user who chooses the interval gets it, because it also decides which changes the cache merges. */
+    public boolean commitsEarly() {
+        return !isLive
+                && !plan.isPartitioned()
+                && plan.settings().get(Settings.Setting.COMMIT_INTERVAL_MS).isEmpty();
+    }
+
     /** Whether its changelogs can be ahead of its offsets after a crash. */
     boolean isAtLeastOnce() {
         return !isLive && plan.settings().get(Settings.Setting.GUARANTEE).equals(Optional.of("at_least_once"));

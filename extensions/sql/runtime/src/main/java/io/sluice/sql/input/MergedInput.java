@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -34,11 +35,16 @@ public final class MergedInput implements Input {
     private static final long RESPONSE_POLL_MS = 5;
     private static final long STALL_MS = 20_000;
 
+    /** Nobody sees a result before its commit, so records may gather until then. A fetch costs more than many rows. */
+    private static final long GATHER_MS = 10;
+
     private final Job job;
     private final CountedProblems problems;
     private final TopicPartition task;
     private final boolean usesWatermark;
     private final boolean holdsResults;
+    private final boolean commitsEarly;
+    private final EarlyCommits commits = new EarlyCommits();
 
     /** The clock begins at the time of day, and never jumps. */
     private final long clockStart = System.currentTimeMillis() - System.nanoTime() / 1_000_000;
@@ -68,6 +74,7 @@ public final class MergedInput implements Input {
         task = new TopicPartition(Names.task(job.name()), 0);
         usesWatermark = job.plan().has(Timing::usesWatermark);
         holdsResults = Timing.delay(job.plan().root()) > 0;
+        commitsEarly = job.commitsEarly();
     }
 
     /** The consumer of the query's group reads the committed offsets, because it waits for open transactions. */
@@ -115,6 +122,7 @@ public final class MergedInput implements Input {
     /** Whether the task runs here, and has used its last turn. Each poll asks this. */
     boolean isReady() {
         polledAt = now();
+        commits.resumed(polledAt);
         return isOpen && !isTurnPending;
     }
 
@@ -130,7 +138,12 @@ public final class MergedInput implements Input {
             requests.send(now(), merge.streamTime());
         }
         long wait = hasWork() ? 0 : requests.isPending() ? RESPONSE_POLL_MS : untilRequest;
-        fetcher.fetch(Duration.ofMillis(Math.min(wait, timeout.toMillis())), this::now);
+        wait = Math.min(wait, timeout.toMillis());
+        if (commits.hasChanges() && merge.hasCaughtUp()) {
+            LockSupport.parkNanos(Math.min(Math.min(wait, GATHER_MS), commits.untilDue(now())) * 1_000_000);
+            wait = 0;
+        }
+        fetcher.fetch(Duration.ofMillis(wait), this::now);
         merge.refresh();
         lastRowAt = merge.peek() == null ? lastRowAt : now();
         stall = blockedMs() > STALL_MS
@@ -143,7 +156,19 @@ public final class MergedInput implements Input {
     private boolean hasWork() {
         return merge.peek() != null
                 || !watermark().equals(emitted)
-                || !progress().equals(lastTurn);
+                || !progress().equals(lastTurn)
+                || isCommitDue();
+    }
+
+    private boolean isCommitDue() {
+        return commits.untilDue(now()) == 0 && merge.hasCaughtUp() && watermark().equals(emitted);
+    }
+
+    /** The query has done work that its next commit includes. */
+    void noteChanges() {
+        if (commitsEarly) {
+            commits.noteChanges();
+        }
     }
 
     private Progress progress() {
@@ -242,10 +267,16 @@ public final class MergedInput implements Input {
     }
 
     @Override
-    public void endTurn(Watermark done) {
+    public boolean endTurn(Watermark done) {
         emitted = done;
         lastTurn = progress();
         isTurnPending = false;
+        noteChanges();
+        boolean isDue = isCommitDue();
+        if (isDue) {
+            commits.requested(now());
+        }
+        return isDue;
     }
 
     @Override

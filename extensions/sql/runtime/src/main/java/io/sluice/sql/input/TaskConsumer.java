@@ -38,7 +38,10 @@ public final class TaskConsumer extends KafkaConsumer<byte[], byte[]> {
     @Override
     public ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
         ConsumerRecords<byte[], byte[]> real = super.poll(input.isReady() ? Duration.ZERO : timeout);
-        busy = real.isEmpty() ? busy : Deadline.after(BUSY);
+        if (!real.isEmpty()) {
+            busy = Deadline.after(BUSY);
+            input.noteChanges();
+        }
         // Rows that are under way come first, so that the repartition topics stay short.
         if (!real.nextOffsets().isEmpty() || !input.isReady() || !assignment().contains(task)) {
             return real;

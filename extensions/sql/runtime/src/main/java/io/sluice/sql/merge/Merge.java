@@ -180,6 +180,11 @@ public final class Merge {
         next = choose();
     }
 
+    /** No row can pass now, and the last fetch has reached the end of every partition. */
+    public boolean hasCaughtUp() {
+        return next == null && queues.stream().allMatch(PartitionQueue::hasFetchedAll);
+    }
+
     public boolean isEmpty() {
         return heads.isEmpty();
     }

@@ -87,9 +87,10 @@ final class Application {
         String login = query.origin().login();
         Map<String, Object> settings =
                 settings(login, query.job(), resources.state().queries(), resources);
+        Job job = resources.job(query.job(), login, query.plan(), false);
         int commitMs = chosen.get(Setting.COMMIT_INTERVAL_MS)
                 .map(Integer::parseInt)
-                .orElse(hasState(query.plan()) ? 1_000 : 100);
+                .orElse((job.commitsEarly() || hasState(query.plan())) ? 1_000 : 100);
         settings.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, commitMs);
         settings.put(StreamsConfig.REPLICATION_FACTOR_CONFIG, (int) replicas);
         if (!chosen.get(Setting.GUARANTEE).equals(Optional.of(StreamsConfig.AT_LEAST_ONCE))) {
@@ -116,8 +117,7 @@ final class Application {
             Topology topology = Topologies.partitioned(query.plan(), query.sink(), internal, environment);
             return withCache(query.plan(), cacheBytes, topology, Optional.empty(), settings, resources);
         }
-        MergedInput input =
-                input(resources.job(query.job(), login, query.plan(), false), Optional.of(replicas), problems);
+        MergedInput input = input(job, Optional.of(replicas), problems);
         Topology topology = Topologies.persistent(query.plan(), query.sink(), input, environment);
         return withCache(query.plan(), cacheBytes, topology, Optional.of(input), settings, resources);
     }

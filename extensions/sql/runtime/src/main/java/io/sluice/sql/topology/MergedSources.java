@@ -129,7 +129,9 @@ final class MergedSources {
                 passRows();
                 more = passWatermark() && hasTime();
             }
-            input.endTurn(emitted);
+            if (input.endTurn(emitted)) {
+                context().commit();
+            }
         }
 
         private boolean hasTime() {

@@ -26,6 +26,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A query never passes over records of a truncated or re-created source without saying so. */
 class FetcherTest {
@@ -35,6 +37,7 @@ class FetcherTest {
 
     private final MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("none");
     private final Counters problems = new Counters();
+    private final Merge merge = new Merge(new Waits(0, 0, false));
     private Uuid topicId = OLD;
     private ClusterResourceListener metadata;
     private final Fetcher fetcher = new Fetcher(
@@ -44,7 +47,7 @@ class FetcherTest {
                 metadata = (ClusterResourceListener) keys;
                 return consumer;
             },
-            new Merge(new Waits(0, 0, false)),
+            merge,
             Map.of("orders", new PartitionQueue.Reader(0, false, record -> null)),
             problems);
 
@@ -61,6 +64,17 @@ class FetcherTest {
         consumer.updateBeginningOffsets(Map.of(PARTITION, start));
         consumer.setPollException(new OffsetOutOfRangeException(Map.of(PARTITION, consumer.position(PARTITION))));
         fetcher.fetch(Duration.ZERO, () -> 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, true", "6, false"})
+    void anEmptyQueueHasCaughtUpOnlyAtTheEndOfItsPartition(long end, boolean hasCaughtUp) {
+        resumeAt(5);
+        consumer.updateEndOffsets(Map.of(PARTITION, end));
+
+        fetcher.fetch(Duration.ZERO, () -> 0);
+
+        assertThat(merge.hasCaughtUp()).isEqualTo(hasCaughtUp);
     }
 
     @Test
