@@ -1,3 +1,3 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** The programs of the example: the trucks, the server of the pages, and the MQTT route. */
+/** The programs of the example, which the script launch runs. */
 package fleet;
