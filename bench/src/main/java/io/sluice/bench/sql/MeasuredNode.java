@@ -18,6 +18,7 @@ import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
@@ -26,6 +27,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 /** The node of a run, and its SQL process. */
 final class MeasuredNode implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(15);
+    private static final Duration SILENCE = Duration.ofMinutes(1);
 
     final String bootstrap;
     final HttpPort http;
@@ -42,6 +44,12 @@ final class MeasuredNode implements AutoCloseable {
 
     void run(String sql) {
         http.post("/v1/sql", JsonNodeFactory.instance.objectNode().put("sql", sql));
+    }
+
+    void createTopic(String name) throws ExecutionException, InterruptedException {
+        admin.createTopics(List.of(new NewTopic(name, Shop.PARTITIONS, (short) 1)))
+                .all()
+                .get();
     }
 
     ServerProcess sqlProcess() {
@@ -73,22 +81,41 @@ final class MeasuredNode implements AutoCloseable {
                 .sum();
     }
 
+    /** Waits until a topic has this many committed records, or their writer has ended or fallen silent. */
+    void awaitRecords(String topic, long records, ServerProcess writer) {
+        try (KafkaConsumer<byte[], byte[]> consumer = consumer(topic)) {
+            Instant last = Instant.now();
+            long read = 0;
+            while (read < records
+                    && ProcessHandle.of(writer.pid()).isPresent()
+                    && Instant.now().isBefore(last.plus(SILENCE))) {
+                int count = consumer.poll(Duration.ofMillis(100)).count();
+                read += count;
+                last = count > 0 ? Instant.now() : last;
+            }
+        }
+    }
+
     /** All committed records. */
     void read(String topic, Consumer<ConsumerRecord<byte[], byte[]>> each) {
-        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
-                Map.of("bootstrap.servers", bootstrap, "isolation.level", "read_committed"),
-                new ByteArrayDeserializer(),
-                new ByteArrayDeserializer())) {
-            List<TopicPartition> partitions = IntStream.range(0, Shop.PARTITIONS)
-                    .mapToObj(number -> new TopicPartition(topic, number))
-                    .toList();
-            consumer.assign(partitions);
-            consumer.seekToBeginning(partitions);
-            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
-            while (partitions.stream().anyMatch(partition -> consumer.position(partition) < ends.get(partition))) {
+        try (KafkaConsumer<byte[], byte[]> consumer = consumer(topic)) {
+            Map<TopicPartition, Long> ends = consumer.endOffsets(consumer.assignment());
+            while (ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
                 consumer.poll(Duration.ofMillis(100)).forEach(each);
             }
         }
+    }
+
+    private KafkaConsumer<byte[], byte[]> consumer(String topic) {
+        KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
+                Map.of("bootstrap.servers", bootstrap, "isolation.level", "read_committed", "fetch.max.wait.ms", 100),
+                new ByteArrayDeserializer(),
+                new ByteArrayDeserializer());
+        consumer.assign(IntStream.range(0, Shop.PARTITIONS)
+                .mapToObj(number -> new TopicPartition(topic, number))
+                .toList());
+        consumer.seekToBeginning(consumer.assignment());
+        return consumer;
     }
 
     @Override

@@ -17,7 +17,6 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.zip.CRC32C;
-import org.apache.kafka.clients.admin.NewTopic;
 
 /** A query and its hand-written equal take turns on the same input. Each keeps its JVM, and the first turn warms it up. */
 public final class Throughput {
@@ -71,10 +70,7 @@ public final class Throughput {
         node.run(workload.drop(ours));
 
         String theirs = "java_" + round;
-        node.admin
-                .createTopics(List.of(new NewTopic(theirs, Shop.PARTITIONS, (short) 1)))
-                .all()
-                .get();
+        node.createTopic(theirs);
         PrintStream commands = new PrintStream(peer.getOutputStream(), true, StandardCharsets.UTF_8);
         double java = microseconds(new ServerProcess(peer.pid()), () -> commands.println(theirs));
         commands.println();
