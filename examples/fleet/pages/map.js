@@ -6,8 +6,9 @@ import { follow, land, PERIOD_MS, post, show } from './source.js';
 import { showSums } from './sums.js';
 /** @import { Position } from './source.js' */
 
-/** A larger fleet is drawn as small squares, and less often, so that the page keeps up with the stream. */
+/** A larger fleet is drawn as pixels, and less often, so that the page keeps up with the stream. */
 const SMALL_FLEET = 3000;
+const RGB = new Map([...COLOURS].map(([region, hex]) => [region, hex.match(/\w\w/g).map((n) => parseInt(n, 16))]));
 
 /** @type {Map<number, Position>} The latest position of each truck. */
 export const trucks = new Map();
@@ -50,29 +51,42 @@ function watch(region) {
   }, onPosition);
 }
 
-function draw() {
-  const context = cleared(above);
-  const small = trucks.size <= SMALL_FLEET;
-  const side = 1.3 * pixel();
-  const byRegion = new Map([...COLOURS.keys()].map((region) => [region, /** @type {Position[]} */ ([])]));
-  for (const position of trucks.values()) {
-    // The filter hides the positions of a truck that has left the region.
-    if (isFiltered && position.ts < newest - 2 * PERIOD_MS) trucks.delete(position.truck);
-    else byRegion.get(position.region)?.push(position);
+/**
+ * Sets a pixel for each truck, which costs far less than a shape. Several trucks make it brighter.
+ * @param {CanvasRenderingContext2D} context
+ */
+function drawPixels(context) {
+  const { width, height } = context.canvas;
+  const { a: scale, e: left, f: top } = context.getTransform();
+  const image = context.createImageData(width, height);
+  for (const { x, y, region } of trucks.values()) {
+    const column = Math.floor(left + x * scale);
+    const row = Math.floor(top + y * scale);
+    if (column < 0 || column >= width || row < 0 || row >= height || !RGB.has(region)) continue;
+    const at = 4 * (row * width + column);
+    image.data.set(RGB.get(region), at);
+    image.data[at + 3] += 170;
   }
-  for (const [region, positions] of byRegion) {
-    context.fillStyle = `${COLOURS.get(region)}80`;
-    for (const position of positions) {
-      if (small) dot(context, position, COLOURS.get(region), 2.3);
-      else context.fillRect(position.x - side / 2, position.y - side / 2, side, side);
+  context.putImageData(image, 0, 0);
+}
+
+function draw() {
+  if (isFiltered) {
+    // The filter hides the positions of a truck that has left the region.
+    for (const { truck, ts } of trucks.values()) {
+      if (ts < newest - 2 * PERIOD_MS) trucks.delete(truck);
     }
   }
+  const context = cleared(above);
+  const small = trucks.size <= SMALL_FLEET;
+  if (small) trucks.forEach((position) => dot(context, position, COLOURS.get(position.region), 2));
+  else drawPixels(context);
   drawNames(context);
   if (trucks.has(chosen)) {
     dot(context, trucks.get(chosen), '#ffffff50', 11);
     dot(context, trucks.get(chosen), '#fff', 4);
   }
-  setTimeout(() => requestAnimationFrame(draw), small ? 100 : 500);
+  setTimeout(() => requestAnimationFrame(draw), small ? 200 : 500);
 }
 
 function showFigures() {

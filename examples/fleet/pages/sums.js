@@ -47,7 +47,7 @@ export function showSums(onChoice) {
   const body = document.querySelector('tbody');
   for (const [region, colour] of COLOURS) {
     const row = body.insertRow();
-    row.innerHTML = `<th><button aria-pressed="false"></button><td><td><td><div class="bars">${
+    row.innerHTML = `<th><button aria-pressed="false"></button><td><td><td><td><div class="bars">${
       '<i></i>'.repeat(MINUTES)}</div>`;
     row.style.setProperty('--colour', colour);
     const button = row.querySelector('button');

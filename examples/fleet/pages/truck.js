@@ -2,7 +2,7 @@
 // A customer's page. It asks for the whole topic, and the node applies the filter of the grant.
 /* global window */
 import { above, cleared, COLOURS, dot, drawNames, line, lookAt, pixel, stroke } from './island.js';
-import { follow, show } from './source.js';
+import { follow, land, show } from './source.js';
 /** @import { Position } from './source.js' */
 
 /** The node reads the whole fleet's positions of this time to find those of one truck. */
@@ -14,7 +14,7 @@ export const trail = [];
 
 function draw() {
   const position = trail.at(-1);
-  lookAt(position && { x: position.x, y: position.y, width: 9000 });
+  lookAt(position && { x: position.x, y: position.y, width: 7000 });
   const context = cleared(above);
   drawNames(context);
   if (!position) return;
@@ -25,7 +25,10 @@ function draw() {
   dot(context, position, colour, 6);
   show('where', `Truck ${position.truck} is in the region of ${position.region}.`);
   show('speed', String(position.speed));
-  show('seen', new Date(position.ts).toLocaleTimeString());
+  const town = land.towns.find(({ name }) => name === position.region);
+  show('distance', (Math.hypot(town.x - position.x, town.y - position.y) / 1000).toFixed(1));
+  show('town', `km from ${town.name}`);
+  show('seen', new Date(position.ts).toLocaleTimeString([], { hourCycle: 'h23' }));
 }
 
 window.addEventListener('resize', draw);

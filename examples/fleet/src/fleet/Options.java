@@ -13,6 +13,10 @@ final class Options {
     Options(String[] args, String usage) {
         this.usage = usage;
         for (int i = 0; i < args.length; i += 2) {
+            if (args[i].equals("--help")) {
+                System.out.println(usage);
+                System.exit(0);
+            }
             if (!args[i].startsWith("--") || !usage.contains(args[i] + " ") || i + 1 == args.length) {
                 throw refuse(args[i] + " is no option, or has no value");
             }
