@@ -147,7 +147,9 @@ final class Aggregation {
     }
 
     Object[] initial() {
-        return Arrays.stream(accumulators).map(Accumulator::initial).toArray();
+        Object[] state = new Object[accumulators.length];
+        Arrays.setAll(state, i -> accumulators[i].initial());
+        return state;
     }
 
     Object[] add(Key key, Object[] row, Object[] state) {

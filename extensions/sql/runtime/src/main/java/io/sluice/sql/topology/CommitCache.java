@@ -8,6 +8,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.streams.StreamsConfig;
@@ -94,13 +95,34 @@ final class CommitCache<K, V extends CommitCache.Change> implements StateStore, 
         }
     }
 
+    /** Forgets a change without writing it. */
+    void remove(K key) {
+        Change change = changes.remove(key);
+        bytes -= change == null ? 0 : change.bytes;
+    }
+
+    /** Writes the changes that are due, and keeps the others. Only the processor itself may call this. */
+    void writeIf(Predicate<V> isDue) {
+        for (Iterator<V> all = changes.values().iterator(); all.hasNext(); ) {
+            V value = all.next();
+            if (isDue.test(value)) {
+                all.remove();
+                write(value);
+            }
+        }
+    }
+
     private void writeDownTo(long size) {
         for (Iterator<V> oldest = changes.values().iterator(); bytes > size; ) {
             V value = oldest.next();
             oldest.remove();
-            bytes -= ((Change) value).bytes;
-            writer.accept(value);
+            write(value);
         }
+    }
+
+    private void write(V value) {
+        bytes -= ((Change) value).bytes;
+        writer.accept(value);
     }
 
     @Override

@@ -62,6 +62,9 @@ final class Sessions implements ProcessorSupplier<Key, Object[], Key, Object[]> 
         private IntervalStore store;
         private CommitCache<Key, Result> cache;
 
+        /** No session in the cache ends before this. */
+        private long firstEnd;
+
         @Override
         public void init(ProcessorContext<Key, Object[]> context) {
             super.init(context);
@@ -73,8 +76,9 @@ final class Sessions implements ProcessorSupplier<Key, Object[], Key, Object[]> 
         @Override
         public void process(Record<Key, Object[]> record) {
             if (record.value() == Clock.ADVANCED) {
-                if (aggregation.isFinal()) {
+                if (aggregation.isFinal() && firstEnd < clock.watermark().closed() - openFor) {
                     cache.flushCache();
+                    firstEnd = Long.MAX_VALUE;
                 }
                 // A closed session stays for one more gap, so that no late row begins another that touches it.
                 store.expire(clock.watermark().expired() - openFor - gap - 1, clock);
@@ -125,9 +129,11 @@ final class Sessions implements ProcessorSupplier<Key, Object[], Key, Object[]> 
         }
 
         private void replace(byte[] key, List<Interval> touched, Interval merged, Interval last) {
-            touched.stream()
-                    .filter(session -> session.end() != last.end())
-                    .forEach(session -> store.removeEarlier(key, session));
+            for (Interval session : touched) {
+                if (session.end() != last.end()) {
+                    store.removeEarlier(key, session);
+                }
+            }
             if (last != null && merged.end() < last.start()) {
                 store.putEarlier(key, merged);
                 return;
@@ -144,7 +150,11 @@ final class Sessions implements ProcessorSupplier<Key, Object[], Key, Object[]> 
                 result.wasWritten = wasWritten;
             }
             result.record = record;
-            if (aggregation.isCached()) {
+            if (record.value() == null && !result.wasWritten) {
+                // Nearly each row replaces a session, and these would push the open ones out of the cache.
+                cache.remove(record.key());
+            } else if (aggregation.isCached()) {
+                firstEnd = Math.min(firstEnd, record.key().end());
                 cache.put(record.key(), result, CommitCache.bytes(record.key(), record.value()));
             } else {
                 write(result);
@@ -152,9 +162,7 @@ final class Sessions implements ProcessorSupplier<Key, Object[], Key, Object[]> 
         }
 
         private void write(Result result) {
-            if (result.record.value() != null || result.wasWritten) {
-                context().forward(result.record);
-            }
+            context().forward(result.record);
         }
     }
 }

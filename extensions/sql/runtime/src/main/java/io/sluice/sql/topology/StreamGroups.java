@@ -113,9 +113,11 @@ final class StreamGroups implements ProcessorSupplier<Key, Object[], Key, Object
         }
 
         private void advance() {
-            if (aggregation.isFinal() && firstEnd <= clock.watermark().closed() - grace) {
-                cache.flushCache();
-                firstEnd = Long.MAX_VALUE;
+            long closedEnd = clock.watermark().closed() - grace;
+            if (aggregation.isFinal() && firstEnd <= closedEnd) {
+                cache.writeIf(group -> group.key.end() <= closedEnd);
+                // Windows end one advance after each other.
+                firstEnd = closedEnd - Math.floorMod(closedEnd - window.size(), window.advance()) + window.advance();
             }
             store.expire(clock.watermark().expired() - grace, clock);
         }
