@@ -134,7 +134,9 @@ final class Connection {
 
     private void write(ByteBuffer bytes) throws IOException {
         channel().write(bytes);
-        unwritten = bytes.hasRemaining() ? ByteBuffer.allocate(bytes.remaining()).put(bytes).flip() : null;
+        unwritten = bytes.hasRemaining()
+                ? ByteBuffer.allocate(bytes.remaining()).put(bytes).flip()
+                : null;
         key.interestOps(SelectionKey.OP_READ | (unwritten == null ? 0 : SelectionKey.OP_WRITE));
     }
 

@@ -42,7 +42,9 @@ final class Packets {
 
     private static ByteBuffer header(ByteBuffer out, int type, int length) {
         out.put((byte) type);
-        return length < 128 ? out.put((byte) length) : out.put((byte) (length | 128)).put((byte) (length >> 7));
+        return length < 128
+                ? out.put((byte) length)
+                : out.put((byte) (length | 128)).put((byte) (length >> 7));
     }
 
     private static ByteBuffer text(ByteBuffer out, String text) {

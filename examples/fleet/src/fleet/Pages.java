@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,8 +23,7 @@ import java.util.concurrent.Executors;
 
 /** Serves the two pages on loopback, and gets their grants from Sluice. No position passes through it. */
 public final class Pages {
-    private static final String USAGE =
-            """
+    private static final String USAGE = """
             Usage: launch Pages [OPTION...]
               --node URL  the HTTP address of Sluice (http://127.0.0.1:8080)
               --port N    the port of the pages; 0 picks a free one (3000)
@@ -35,7 +35,8 @@ public final class Pages {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final ObjectMapper json = new ObjectMapper();
-    private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient client =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Path folder = Path.of(System.getProperty("fleet.home"), "pages");
     private final Land land = new Land();
     private final String node;
@@ -50,7 +51,8 @@ public final class Pages {
 
     private Pages(String node, String password) {
         this.node = node;
-        this.login = "Basic " + Base64.getEncoder().encodeToString(("pages:" + password).getBytes(StandardCharsets.UTF_8));
+        this.login =
+                "Basic " + Base64.getEncoder().encodeToString(("pages:" + password).getBytes(StandardCharsets.UTF_8));
         this.passes = new Passes(password);
     }
 
@@ -62,7 +64,7 @@ public final class Pages {
         }
         Pages pages = new Pages(options.text("--node", "http://127.0.0.1:8080"), password);
         int port = (int) options.number("--port", 3000, 0, 0xffff);
-        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
         server.createContext("/", pages::serve);
         server.setExecutor(Executors.newFixedThreadPool(THREADS));
         server.start();
@@ -89,7 +91,8 @@ public final class Pages {
         if (!exchange.getRequestMethod().equals("POST")) {
             return file(path.equals("/") ? "/map.html" : path);
         }
-        Optional<String> holder = Optional.ofNullable(exchange.getRequestHeaders().getFirst("Fleet-Pass"))
+        Optional<String> holder = Optional.ofNullable(
+                        exchange.getRequestHeaders().getFirst("Fleet-Pass"))
                 .flatMap(passes::holder);
         if (holder.isEmpty()) {
             return Answer.text(401, "This link is not valid.");
@@ -123,17 +126,20 @@ public final class Pages {
     private Answer grant(String holder) throws IOException {
         List<Map<String, Object>> read = holder.equals(Passes.DISPATCHER)
                 ? List.of(Map.of("topic", "positions", "all", true), Map.of("topic", "region-minutes", "all", true))
-                : List.of(Map.of("topic", "positions", "filter", "key == :truck", "parameters", Map.of("truck", holder)));
+                : List.of(
+                        Map.of("topic", "positions", "filter", "key == :truck", "parameters", Map.of("truck", holder)));
         HttpRequest request = HttpRequest.newBuilder(URI.create(node + "/v1/grants"))
                 .timeout(TIMEOUT)
                 .header("Authorization", login)
                 .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(json.writeValueAsString(Map.of("subject", holder, "read", read))))
+                .POST(HttpRequest.BodyPublishers.ofString(
+                        json.writeValueAsString(Map.of("subject", holder, "read", read))))
                 .build();
         try {
             HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
             if (response.statusCode() == 201) {
-                return Answer.text(200, json.readTree(response.body()).get("grant").asText());
+                return Answer.text(
+                        200, json.readTree(response.body()).get("grant").asText());
             }
             System.err.println("pages: Sluice refuses a grant: " + response.body());
         } catch (IOException e) {

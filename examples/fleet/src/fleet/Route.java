@@ -25,12 +25,18 @@ public final class Route {
         try (Admin admin = Admin.create(settings())) {
             String id = admin.describeCluster().nodes().get().iterator().next().idString();
             ConfigResource node = new ConfigResource(ConfigResource.Type.BROKER, id);
-            String routes = admin.describeConfigs(List.of(node)).all().get().get(node).get(SETTING).value();
+            String routes = admin.describeConfigs(List.of(node))
+                    .all()
+                    .get()
+                    .get(node)
+                    .get(SETTING)
+                    .value();
             boolean none = routes == null || routes.isBlank();
             if (none || !List.of(routes.split("\\s*,\\s*", -1)).contains(ROUTE)) {
                 ConfigEntry entry = new ConfigEntry(SETTING, none ? ROUTE : ROUTE + "," + routes);
                 ConfigResource allNodes = new ConfigResource(ConfigResource.Type.BROKER, "");
-                admin.incrementalAlterConfigs(Map.of(allNodes, List.of(new AlterConfigOp(entry, AlterConfigOp.OpType.SET))))
+                admin.incrementalAlterConfigs(
+                                Map.of(allNodes, List.of(new AlterConfigOp(entry, AlterConfigOp.OpType.SET))))
                         .all()
                         .get();
             }

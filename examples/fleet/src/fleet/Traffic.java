@@ -15,7 +15,7 @@ public final class Traffic {
 
     /** Each truck drives back and forth between two places, on the right side of the road. */
     public Position position(int truck, long seq) {
-        SplittableRandom ofTruck = new SplittableRandom(seed << 32 | truck);
+        SplittableRandom ofTruck = new SplittableRandom((seed << 32) | truck);
         Land.Trip trip = trips.get(ofTruck.nextInt(trips.size()));
         int lane = ofTruck.nextInt(25, 130);
         int metresPerPeriod = ofTruck.nextInt(26, 45);

@@ -2,7 +2,9 @@
 package fleet;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Selector;
 import java.nio.file.Files;
@@ -12,12 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.ToLongFunction;
 
 /** Drives all trucks on one thread, and tells at its end what was acknowledged. */
 public final class Trucks {
-    private static final String USAGE =
-            """
+    private static final String USAGE = """
             Usage: launch Trucks [OPTION...]
               --mqtt HOST:PORT,...  the servers (127.0.0.1:1883)
               --user NAME           log in, with the password in FLEET_TRUCKS_PASSWORD
@@ -35,6 +37,7 @@ public final class Trucks {
     private static final int CONNECTING_MAX = 64;
 
     private static final long CONNECT_WAIT_MS = 120_000;
+    private static final long PAUSE_NANOS = 1_000_000;
     private static final long CHECK_MS = 50;
     private static final long LOG_MS = 5000;
 
@@ -60,7 +63,8 @@ public final class Trucks {
 
     private Trucks(Options options) throws IOException {
         trucks = (int) options.number("--trucks", 500, 1, 10_000_000);
-        perConnection = (int) options.number("--per-connection", (trucks - 1) / DEFAULT_CONNECTIONS_MAX + 1, 1, 10_000_000);
+        perConnection =
+                (int) options.number("--per-connection", (trucks - 1) / DEFAULT_CONNECTIONS_MAX + 1, 1, 10_000_000);
         seed = options.number("--seed", 1, 0, Integer.MAX_VALUE);
         start = options.number("--start", 0, Position.PERIOD_MS, Long.MAX_VALUE / 2);
         durationMs = options.number("--duration", Integer.MAX_VALUE, 1, Integer.MAX_VALUE) * 1000;
@@ -105,11 +109,13 @@ public final class Trucks {
             if (port < 1 || port > 0xffff) {
                 throw options.refuse("--mqtt needs HOST:PORT, not " + text);
             }
-            InetSocketAddress address = new InetSocketAddress(text.substring(0, colon), port);
-            if (address.isUnresolved()) {
-                throw options.refuse("--mqtt has an unknown host: " + text);
+            try {
+                for (InetAddress host : InetAddress.getAllByName(text.substring(0, colon))) {
+                    addresses.add(new InetSocketAddress(host, port));
+                }
+            } catch (UnknownHostException e) {
+                throw options.refuse("--mqtt has an unknown host: " + e.getMessage());
             }
-            addresses.add(address);
         }
         return addresses;
     }
@@ -119,7 +125,7 @@ public final class Trucks {
         long limit = System.currentTimeMillis() + CONNECT_WAIT_MS;
         while (!stopping && accepted() < connections.size() && System.currentTimeMillis() < limit) {
             nextCheck = 0;
-            poll(CHECK_MS);
+            poll();
         }
         start = start == 0 ? System.currentTimeMillis() : start;
         end = start + durationMs;
@@ -144,7 +150,7 @@ public final class Trucks {
         long served = 0;
         long now = System.currentTimeMillis();
         while (now < end && !stopping) {
-            now = poll(1);
+            now = poll();
             for (long time = Math.max(served, now - Position.PERIOD_MS) + 1; time <= now; time++) {
                 for (Connection connection : byMillisecond.get((int) (time % Position.PERIOD_MS))) {
                     connection.publish(now, end);
@@ -162,14 +168,15 @@ public final class Trucks {
         connections.forEach(connection -> connection.publish(from, end));
         while (!isComplete() && now < limit) {
             long before = sum(Outbox::acknowledged);
-            now = poll(CHECK_MS);
+            now = poll();
             limit = sum(Outbox::acknowledged) > before ? now + drainMs : limit;
         }
     }
 
-    /** Handles what the sockets have, and returns the time. */
-    private long poll(long timeoutMs) throws IOException {
-        selector.select(key -> ((Connection) key.attachment()).onReady(System.currentTimeMillis(), end), timeoutMs);
+    /** Handles what the sockets have, and returns the time. It pauses, so that no single answer wakes it up. */
+    private long poll() throws IOException {
+        LockSupport.parkNanos(PAUSE_NANOS);
+        selector.selectNow(key -> ((Connection) key.attachment()).onReady(System.currentTimeMillis(), end));
         long now = System.currentTimeMillis();
         if (now >= nextCheck) {
             nextCheck = now + CHECK_MS;
