@@ -107,6 +107,8 @@ final class StreamJoin implements ProcessorSupplier<Key, Object[], Key, Object[]
     private final class Matches extends ContextualProcessor<Key, Object[], Key, Object[]> {
         private TimeOrderedStore rows;
         private TimeOrderedStore unmatched;
+        private RecentKeys leftKeys;
+        private RecentKeys rightKeys;
         private long sequence;
         private boolean hasMatched;
 
@@ -115,6 +117,8 @@ final class StreamJoin implements ProcessorSupplier<Key, Object[], Key, Object[]
             super.init(context);
             rows = new TimeOrderedStore(context.getStateStore(step.name()));
             unmatched = holdsUnmatched ? new TimeOrderedStore(context.getStateStore(step.name() + "-unmatched")) : null;
+            leftKeys = new RecentKeys(rows.lastTime());
+            rightKeys = new RecentKeys(rows.lastTime());
             sequence = rows.number();
         }
 
@@ -153,13 +157,16 @@ final class StreamJoin implements ProcessorSupplier<Key, Object[], Key, Object[]
             long from = Math.max(0, record.timestamp() - other.reach());
             long to = record.timestamp() + side.reach();
             hasMatched = false;
-            for (long period = periodEnd(from); period <= periodEnd(to); period += span + 1) {
-                rows.forEach(
-                        period,
-                        other.entry(key, from, 0),
-                        other.entry(key, to, Long.MAX_VALUE),
-                        (end, entry, row) -> match(record, other, entry, row));
+            if (recentKeys(other).mayHaveSince(key, from)) {
+                for (long period = periodEnd(from); period <= periodEnd(to); period += span + 1) {
+                    rows.forEach(
+                            period,
+                            other.entry(key, from, 0),
+                            other.entry(key, to, Long.MAX_VALUE),
+                            (end, entry, row) -> match(record, other, entry, row));
+                }
             }
+            recentKeys(side).add(key, record.timestamp());
             if (sequence % SEQUENCE_BLOCK == 0) {
                 rows.keepNumber(sequence + SEQUENCE_BLOCK);
             }
@@ -173,6 +180,10 @@ final class StreamJoin implements ProcessorSupplier<Key, Object[], Key, Object[]
                     context().forward(record.withValue(joined(side, record.value(), null)));
                 }
             }
+        }
+
+        private RecentKeys recentKeys(Side side) {
+            return side.isLeft() ? leftKeys : rightKeys;
         }
 
         private boolean isClosed(long lastMatch) {

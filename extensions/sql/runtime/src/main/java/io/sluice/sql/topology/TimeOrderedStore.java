@@ -52,6 +52,11 @@ final class TimeOrderedStore {
         return Arrays.copyOfRange(prefixed, 8, prefixed.length);
     }
 
+    /** No entry is after this time. */
+    long lastTime() {
+        return lastTime;
+    }
+
     private boolean mayHave(long time) {
         return time <= lastTime && first != null && time >= prefix(first.get());
     }
