@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 # The fraud check of examples/fraud. Each part gets a new node, and fails if an alert is wrong.
-# Usage: [DISTRIBUTION=DIR] bench/fraud.sh [latency] [burst] [--seconds N] [--warm-up N] [--rate N] [--patterns N] [--seed N] [-D KEY=VALUE]
+# Usage: [DISTRIBUTION=DIR] bench/fraud.sh [latency] [burst] [--duration N] [--warm-up N] [--rate N] [--patterns N] [--seed N] [-D KEY=VALUE]
 #   latency     1,000 logins and 50 patterns a second, for 60 seconds after 30 to warm up
 #   burst       200,000 logins and 500 patterns a second, for 60 seconds
 #   -D          a setting of the node
@@ -12,7 +12,7 @@ parts=() options=() settings=()
 while [ $# -gt 0 ]; do
   case $1 in
   latency | burst) parts+=("$1") ;;
-  --seconds | --warm-up | --rate | --patterns | --seed) options+=("$1" "$2") && shift ;;
+  --duration | --warm-up | --rate | --patterns | --seed) options+=("$1" "$2") && shift ;;
   -D) settings+=("$2") && shift ;;
   *) sed -n '3,8s/^# //p' "$0" >&2; exit 2 ;;
   esac
@@ -20,15 +20,15 @@ while [ $# -gt 0 ]; do
 done
 [ ${#parts[@]} -gt 0 ] || parts=(latency burst)
 out=$here/target/fraud/$(date +%Y%m%d-%H%M%S)
-mkdir -p "$out/classes"
+mkdir -p "$out"
 
 export BENCH_LIBS=$out
 . "$here/lib.sh"
 . "$here/three-nodes.sh"
 find_distribution
-example=$here/../examples/fraud
-classes="$out/classes:$DISTRIBUTION/lib/*"
-javac -J-XX:TieredStopAtLevel=1 --release 17 -proc:none -cp "$classes" -d "$out/classes" "$example"/*.java
+export SLUICE_HOME=$DISTRIBUTION
+launch=$here/../examples/fraud/launch
+"$launch" --compile
 
 PORT=$((20000 + $$ % 2000)) DATA=$out/data-$$
 export HTTP_PORT=$((PORT + 2000))
@@ -41,13 +41,13 @@ usage() { # NAME PID
 
 measure() { # PART
   local load=(--rate 1000 --patterns 50 --warm-up 30) node TIMEFORMAT='load: %U s of user and %S s of system CPU'
-  # At a low rate, the optimizing compiler would take more CPU from the node than it saves.
-  local jit=-XX:TieredStopAtLevel=1
-  [ "$1" = latency ] || load=(--rate 200000 --patterns 500) jit=-XX:TieredStopAtLevel=4
+  if [ "$1" = burst ]; then
+    load=(--rate 200000 --patterns 500)
+    export FRAUD_JAVA_OPTS=-XX:TieredStopAtLevel=4
+  fi
   node=$(<"$(pid_file 1)")
   echo "== $1"
-  time "$JAVA" -Xmx1g -XX:+UseSerialGC "$jit" -Dlogback.configurationFile="$here/ways-logback.xml" -cp "$classes" Fraud \
-    --kafka "127.0.0.1:$PORT" --http "127.0.0.1:$HTTP_PORT" --sql "$example/fraud.sql" --seconds 60 "${load[@]}" "${options[@]}"
+  time "$launch" --kafka "127.0.0.1:$PORT" --http "127.0.0.1:$HTTP_PORT" --duration 60 "${load[@]}" "${options[@]}"
   usage node "$node"
   usage "SQL process" "$(pgrep -P "$node")"
 }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 
-/** Creates the query, sends logins and patterns, and reads the alerts. README.md describes the options. */
+/** Creates the query, sends logins and patterns, and reads the alerts. The script {@code run} lists the options. */
 public final class Fraud {
     private static final Map<String, String> DEFAULTS = Map.of(
             "--kafka", "127.0.0.1:9092",
@@ -15,7 +15,7 @@ public final class Fraud {
             "--sql", "fraud.sql",
             "--rate", "100",
             "--patterns", "1",
-            "--seconds", "0",
+            "--duration", "0",
             "--warm-up", "0",
             "--seed", "1");
 
@@ -41,9 +41,9 @@ public final class Fraud {
         input = new Input(
                 number("--seed", 0), new Schedule(number("--rate", 1)), new Schedule(number("--patterns", 1)));
         query = new Query("http://" + options.get("--http"));
-        isEndless = number("--seconds", 0) == 0;
+        isEndless = number("--duration", 0) == 0;
         warmUpMs = number("--warm-up", 0) * 1000L;
-        endMs = isEndless ? Long.MAX_VALUE : warmUpMs + number("--seconds", 0) * 1000L;
+        endMs = isEndless ? Long.MAX_VALUE : warmUpMs + number("--duration", 0) * 1000L;
     }
 
     private int number(String option, int min) {
@@ -75,7 +75,7 @@ public final class Fraud {
         try (Sender sender = new Sender(options.get("--kafka"));
                 AlertReader reader = new AlertReader(options.get("--kafka"))) {
             Start start = Start.in(LEAD_MS);
-            FutureTask<String> sending = new FutureTask<>(() -> send(sender, start));
+            FutureTask<Void> sending = new FutureTask<>(() -> send(sender, start));
             Thread thread = new Thread(sending, "sender");
             thread.setDaemon(true);
             thread.start();
@@ -83,20 +83,21 @@ public final class Fraud {
             while (!sending.isDone()) {
                 reader.poll(start, each);
             }
-            System.out.println(sending.get());
+            sending.get();
             reader.readToEnd(start, each);
         }
         return check.report(endMs);
     }
 
-    private String send(Sender sender, Start start) throws Exception {
+    private Void send(Sender sender, Start start) throws Exception {
         sender.send(input, start, endMs);
-        double acknowledged = start.nanosSince(0) / 1e9;
-        query.awaitCaughtUp();
-        double caughtUp = start.nanosSince(0) / 1e9;
         long logins = input.logins().first(endMs);
-        return "logins: %d acknowledged in %.2f s, %.0f/s%nquery: caught up %.1f s later, %.0f logins/s"
-                .formatted(logins, acknowledged, logins / acknowledged, caughtUp - acknowledged, logins / caughtUp);
+        double stored = start.nanosSince(0) / 1e9;
+        System.out.printf("logins: %d acknowledged in %.2f s, %.0f/s%n", logins, stored, logins / stored);
+        query.awaitCaughtUp();
+        double done = start.nanosSince(0) / 1e9;
+        System.out.printf("query: caught up %.1f s later, %.0f logins/s%n", done - stored, logins / done);
+        return null;
     }
 
     private void receive(Alert alert, Start start, Check check) {

@@ -14,7 +14,7 @@ import java.util.Map;
 
 /** The query that writes the alerts, through the HTTP port of a node. */
 record Query(String http) {
-    private static final Duration PATIENCE = Duration.ofMinutes(15);
+    private static final Duration PATIENCE = Duration.ofMinutes(30);
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final HttpClient CLIENT =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -37,7 +37,8 @@ record Query(String http) {
             if (state.equals("paused") || state.equals("stopped") || Instant.now().isAfter(end)) {
                 throw new IllegalStateException("The query does not catch up: " + query);
             }
-            Thread.sleep(250);
+            // Each question costs the SQL process CPU.
+            Thread.sleep(query.path("lag").asLong() > 100_000 ? 1_000 : 250);
         }
     }
 

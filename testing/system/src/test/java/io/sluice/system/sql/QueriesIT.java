@@ -6,9 +6,13 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.system.broker.SluiceProcess;
+import io.sluice.system.clients.Command;
 import io.sluice.system.cluster.Clusters;
 import io.sluice.system.cluster.TestCluster;
+import io.sluice.testing.Checkout;
 import io.sluice.testing.Patience;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +97,47 @@ class QueriesIT {
         // Then the other has committed at most once before its end
         sql.run("PAUSE " + sql.query("MERGED").get("id").asText());
         assertThat(sql.rows("SELECT n FROM changes")).hasSizeBetween(1, 2);
+    }
+
+    @Test
+    void theFraudExampleGetsEachAlertOnce() throws Exception {
+        // Given
+        Command example = Command.of(Checkout.file("examples/fraud/launch").toString())
+                .withEnvironment(
+                        "SLUICE_HOME",
+                        SluiceProcess.launcher().getParent().getParent().toString())
+                .with("--kafka", cluster.bootstrap())
+                .with("--http", URI.create(sql.node().http()).getAuthority());
+
+        // When
+        List<String> report = example.with("--rate", "200", "--patterns", "20", "--duration", "3")
+                .run("");
+
+        // Then
+        assertThat(report).anyMatch(line -> line.matches("alerts: all \\d+ are right; .*, [1-9]\\d* have .* [1-9].*"));
+        sql.run("DROP STREAM alerts");
+    }
+
+    @Test
+    void aJoinOfStreamsMatchesTheRowsFromBeforeItsPause() throws Exception {
+        // Given
+        sql.run("""
+                CREATE STREAM asks (k STRING KEY, a INT) WITH (kafka_topic = 'asks', partitions = 1, value_format = 'JSON');
+                CREATE STREAM bids (k STRING KEY, b INT) WITH (kafka_topic = 'bids', partitions = 1, value_format = 'JSON');
+                CREATE STREAM deals AS SELECT asks.k, a, b FROM asks JOIN bids WITHIN 1 HOUR ON asks.k = bids.k;
+                INSERT INTO asks VALUES ('x', 1);
+                INSERT INTO bids VALUES ('x', 2);
+                """);
+        sql.awaitRows("SELECT a, b FROM deals", "[1,2]");
+        String id = sql.query("DEALS").get("id").asText();
+        sql.run("PAUSE " + id);
+
+        // When
+        sql.run("INSERT INTO asks VALUES ('x', 3); INSERT INTO bids VALUES ('x', 4); RESUME " + id);
+
+        // Then
+        sql.awaitRows("SELECT a, b FROM deals", "[1,2]", "[3,2]", "[1,4]", "[3,4]");
+        sql.run("DROP STREAM deals");
     }
 
     @Test
