@@ -43,7 +43,8 @@ measure() { # PART
   local load=(--rate 1000 --patterns 50 --warm-up 30) node TIMEFORMAT='load: %U s of user and %S s of system CPU'
   if [ "$1" = burst ]; then
     load=(--rate 200000 --patterns 500)
-    export FRAUD_JAVA_OPTS=-XX:TieredStopAtLevel=4
+    # With the JVM's own limits, compiling the producer takes as much CPU as sending.
+    export FRAUD_JAVA_OPTS='-XX:TieredStopAtLevel=4 -XX:InlineSmallCode=1000 -XX:FreqInlineSize=100'
   fi
   node=$(<"$(pid_file 1)")
   echo "== $1"

@@ -28,24 +28,34 @@ final class Sender implements AutoCloseable {
 
     /** Returns when all records before the end are acknowledged. */
     void send(Input input, Start start, long endMs) {
-        long login = input.logins().first(Input.BEGIN_MS);
-        long pattern = input.patterns().first(Input.BEGIN_MS);
         for (long time = Input.BEGIN_MS; time < endMs && failure == null; time++) {
             while (start.nanosSince(time) < 0) {
                 LockSupport.parkNanos(-start.nanosSince(time));
             }
-            for (long end = input.logins().first(time + 1); login < end; login++) {
-                String json = "{\"id\":" + (start.firstId() + login) + ",\"address\":\"" + input.loginAddress(login) + "\"}";
-                send("logins", start.epochMs() + time, input.account(login), json);
-            }
-            for (long end = input.patterns().first(time + 1); pattern < end; pattern++) {
-                String json = "{\"id\":" + (start.firstId() + pattern) + ",\"reason\":\"" + input.reason(pattern) + "\"}";
-                send("patterns", start.epochMs() + time, input.patternAddress(pattern), json);
-            }
+            sendLogins(input, start, time);
+            sendPatterns(input, start, time);
         }
         producer.flush();
         if (failure != null) {
             throw new IllegalStateException("A record was not stored", failure);
+        }
+    }
+
+    private void sendLogins(Input input, Start start, long time) {
+        long end = input.logins().first(time + 1);
+        for (long login = input.logins().first(time); login < end; login++) {
+            long id = start.firstId() + login;
+            String json = "{\"id\":" + id + ",\"address\":\"" + input.loginAddress(login) + "\"}";
+            send("logins", start.epochMs() + time, input.account(login), json);
+        }
+    }
+
+    private void sendPatterns(Input input, Start start, long time) {
+        long end = input.patterns().first(time + 1);
+        for (long pattern = input.patterns().first(time); pattern < end; pattern++) {
+            long id = start.firstId() + pattern;
+            String json = "{\"id\":" + id + ",\"reason\":\"" + input.reason(pattern) + "\"}";
+            send("patterns", start.epochMs() + time, input.patternAddress(pattern), json);
         }
     }
 
