@@ -12,8 +12,11 @@ public final class DispatcherNames {
     /** Whatever waits for the disk: the replica-state journal, compaction, removal of folders. */
     public static final String BACKGROUND = "sluice.background-dispatcher";
 
-    /** Reads and decodes for subscriptions; waits for the disk. */
+    /** Reads and decodes for subscriptions. */
     public static final String SUBSCRIPTION = "sluice.subscription-dispatcher";
+
+    /** Reads of records that may not be in the page cache. Readers of new records never wait for it. */
+    public static final String COLD_READ = "sluice.cold-read-dispatcher";
 
     private DispatcherNames() {}
 }

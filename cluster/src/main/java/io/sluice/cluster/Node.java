@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -58,6 +59,9 @@ public interface Node extends ClusterView {
     default Optional<Tier> tier() {
         return Optional.empty();
     }
+
+    /** The threads that wait for the disk when records are not in the page cache. */
+    Executor coldReads();
 
     /** Completes when somebody is known to lead the partition, or after a moment in which nobody was: there may be an election. */
     CompletionStage<Void> leaderKnown(UUID topicId, int partition);

@@ -38,6 +38,11 @@ public final class LogMeters implements ProducerStates.Listener {
     /** Segments that have left their logs, and are still on disk. */
     public final LongAdder evictingBytes = new LongAdder();
 
+    /** Calls of {@link LogView#load}. */
+    public final LongAdder coldReads = new LongAdder();
+
+    public final AtomicLong coldReadsActive = new AtomicLong();
+
     public final LongAdder producersExpired = new LongAdder();
     public final LongAdder producersEvicted = new LongAdder();
 

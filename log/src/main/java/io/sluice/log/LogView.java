@@ -112,7 +112,21 @@ public interface LogView {
      */
     LogSlice read(long offset, int maxBytes, boolean atLeastOneBatch, Bound bound) throws IOException;
 
-    /** Bytes between {@code offset} and the bound, as far as the index tells without reading the file. */
+    /**
+     * Whether a {@link #read} and its slice will probably not wait for the disk. It does no I/O. If not, a thread that
+     * serves others too must have {@link #load} called on another thread first.
+     */
+    default boolean isCached(long offset, int maxBytes) {
+        return true;
+    }
+
+    /**
+     * Brings what a read needs into memory, and waits for the disk. For some seconds, {@link #isCached} is then true. That
+     * also holds after a failure, which is left for the read to report.
+     */
+    default void load(long offset, int maxBytes, Bound bound) {}
+
+    /** Estimates the bytes between {@code offset} and the bound. It does no I/O. */
     long bytesFrom(long offset, Bound bound);
 
     /**

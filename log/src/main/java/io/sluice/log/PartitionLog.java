@@ -240,7 +240,7 @@ public final class PartitionLog implements AutoCloseable {
                 writer.logEndOffset(),
                 writer.lastEpoch(),
                 checkpoints.epochs(),
-                context.limits().maxDecompressedBytes());
+                context);
     }
 
     /**

@@ -29,11 +29,8 @@ public final class Downloads {
     private Downloads() {}
 
     /** Completes when one of the downloads has ended, or when the caller completes {@code stop}, as it must. */
-    public static CompletableFuture<?> any(List<NotCachedException> downloads, CompletableFuture<Void> stop) {
-        CompletableFuture<?>[] ends = new CompletableFuture<?>[downloads.size() + 1];
-        for (int i = 0; i < downloads.size(); i++) {
-            ends[i] = downloads.get(i).ready().toCompletableFuture();
-        }
+    public static CompletableFuture<?> any(List<CompletableFuture<Void>> downloads, CompletableFuture<Void> stop) {
+        CompletableFuture<?>[] ends = downloads.toArray(new CompletableFuture<?>[downloads.size() + 1]);
         ends[downloads.size()] = stop;
         return CompletableFuture.anyOf(ends);
     }
@@ -46,7 +43,7 @@ public final class Downloads {
     private static CompletableFuture<?> await(NotCachedException download, long timeoutMs) {
         CompletableFuture<Void> timer =
                 new CompletableFuture<Void>().completeOnTimeout(null, timeoutMs, TimeUnit.MILLISECONDS);
-        return any(List.of(download), timer).thenRun(() -> timer.complete(null));
+        return any(List.of(download.ready().toCompletableFuture()), timer).thenRun(() -> timer.complete(null));
     }
 
     /**

@@ -20,21 +20,24 @@ final class LocalPartitionReader implements PartitionReader {
     private final Isolation isolation;
     private final BatchDecoder decoder;
     private final Executor blocking;
+    private final Executor coldReads;
     private final SharedBatches.Readers shared;
     private volatile Wakeups wakeups;
     private volatile boolean left;
 
-    /** @param blocking may wait for the disk */
+    /** @param coldReads takes the reads that may wait for the disk, so that they hold up no reader of new records */
     LocalPartitionReader(
             PartitionHandle handle,
             Isolation isolation,
             BatchDecoder decoder,
             Executor blocking,
+            Executor coldReads,
             SharedBatches shared) {
         this.handle = handle;
         this.isolation = isolation;
         this.decoder = decoder;
         this.blocking = blocking;
+        this.coldReads = coldReads;
         this.shared = shared.join(handle.partition(), handle.leaderEpoch(), isolation);
     }
 
@@ -50,7 +53,7 @@ final class LocalPartitionReader implements PartitionReader {
             return CompletableFuture.completedFuture(null);
         }
         if (position instanceof StartPosition.Timestamp timestamp) {
-            return onDisk(() -> offsetOf(timestamp.timestampMs()));
+            return onDisk(coldReads, () -> offsetOf(timestamp.timestampMs()));
         }
         return CompletableFuture.completedFuture(
                 position == StartPosition.Earliest.INSTANCE ? view.logStartOffset() : endOf(view));
@@ -85,7 +88,8 @@ final class LocalPartitionReader implements PartitionReader {
         } else if (known != null) {
             return CompletableFuture.completedFuture(known);
         }
-        return shared.read(offset, () -> onDisk(() -> readNow(offset, maxBytes, rounds)));
+        Executor executor = handle.view().isCached(offset, maxBytes) ? blocking : coldReads;
+        return shared.read(offset, () -> onDisk(executor, () -> readNow(offset, maxBytes, rounds)));
     }
 
     /** Those of all readers of this replica. */
@@ -192,9 +196,9 @@ final class LocalPartitionReader implements PartitionReader {
         shared.leave();
     }
 
-    private <T> CompletionStage<T> onDisk(Downloads.Read<T> task) {
+    private <T> CompletionStage<T> onDisk(Executor executor, Downloads.Read<T> task) {
         CompletableFuture<T> result = new CompletableFuture<>();
-        CompletableFuture<T> unused = Downloads.retry(blocking, Long.MAX_VALUE, task)
+        CompletableFuture<T> unused = Downloads.retry(executor, Long.MAX_VALUE, task)
                 .whenComplete((value, failure) -> {
                     if (failure == null) {
                         result.complete(value);

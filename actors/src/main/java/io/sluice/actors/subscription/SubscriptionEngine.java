@@ -23,6 +23,7 @@ public final class SubscriptionEngine implements Subscriptions {
     private final SubscriptionSettings settings;
     private final SubscriptionMeters meters;
     private final Executor blocking;
+    private final Executor coldReads;
     private final BatchDecoder decoder;
     private final SharedBatches shared;
     private final Scanners scanners;
@@ -33,7 +34,8 @@ public final class SubscriptionEngine implements Subscriptions {
 
     /**
      * @param remote {@link RemoteLogs#NONE} where a subscriber is sent to the broker that leads
-     * @param blocking reads and decodes; may wait for the disk
+     * @param blocking reads and decodes
+     * @param coldReads does so instead if the records may not be in the page cache
      */
     public SubscriptionEngine(
             PartitionDirectory directory,
@@ -41,13 +43,15 @@ public final class SubscriptionEngine implements Subscriptions {
             GroupAccess groups,
             SubscriptionSettings settings,
             SubscriptionMeters meters,
-            Executor blocking) {
+            Executor blocking,
+            Executor coldReads) {
         this.directory = directory;
         this.remote = remote;
         this.groups = groups;
         this.settings = settings;
         this.meters = meters;
         this.blocking = blocking;
+        this.coldReads = coldReads;
         this.decoder = new BatchDecoder(settings.maxDecompressedBytes());
         Wakeups.Timing timing = timing(settings, blocking);
         this.shared = new SharedBatches(settings.sharedBytes(), timing, meters);
@@ -65,6 +69,7 @@ public final class SubscriptionEngine implements Subscriptions {
         this.settings = engine.settings;
         this.meters = engine.meters;
         this.blocking = engine.blocking;
+        this.coldReads = engine.coldReads;
         this.decoder = engine.decoder;
         this.shared = engine.shared;
         this.scanners = engine.scanners;
@@ -91,6 +96,7 @@ public final class SubscriptionEngine implements Subscriptions {
                 GroupAccess.NONE,
                 SubscriptionSettings.DEFAULTS,
                 new SubscriptionMeters(),
+                Runnable::run,
                 Runnable::run);
     }
 
@@ -168,7 +174,7 @@ public final class SubscriptionEngine implements Subscriptions {
                         partition,
                         isolation,
                         handle,
-                        () -> new LocalPartitionReader(handle, isolation, decoder, blocking, shared),
+                        () -> new LocalPartitionReader(handle, isolation, decoder, blocking, coldReads, shared),
                         () -> isolation.endOf(handle.view()));
     }
 

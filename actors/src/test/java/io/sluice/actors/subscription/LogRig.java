@@ -41,6 +41,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -61,6 +62,7 @@ final class LogRig implements PartitionObserver, PartitionDirectory, AutoCloseab
     final ExecutorService background = Executors.newFixedThreadPool(2);
     final ExecutorService reads = Executors.newFixedThreadPool(2);
     final SubscriptionEngine engine;
+    volatile Executor coldReads = reads;
     volatile boolean deleted;
 
     /** Who leads partitions that are not here. */
@@ -87,7 +89,8 @@ final class LogRig implements PartitionObserver, PartitionDirectory, AutoCloseab
         this.limits = limits;
         this.config = config;
         this.logs = LogContext.of(new NioLogFiles(), InstantSource.system(), background, LogLimits.DEFAULTS);
-        this.engine = new SubscriptionEngine(this, RemoteLogs.NONE, GroupAccess.NONE, settings, meters, reads);
+        this.engine = new SubscriptionEngine(
+                this, RemoteLogs.NONE, GroupAccess.NONE, settings, meters, reads, task -> coldReads.execute(task));
         for (int i = 0; i < partitions; i++) {
             lead(i);
         }

@@ -74,7 +74,7 @@ class RemoteSubscriptionTest implements PartitionDirectory, RemoteLogs {
     void start() {
         there = new LogRig(folder, 1);
         engine = new SubscriptionEngine(
-                this, this, GroupAccess.NONE, SubscriptionSettings.DEFAULTS, meters, there.reads);
+                this, this, GroupAccess.NONE, SubscriptionSettings.DEFAULTS, meters, there.reads, there.reads);
     }
 
     @AfterEach

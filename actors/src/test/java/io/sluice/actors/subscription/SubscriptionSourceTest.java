@@ -60,6 +60,28 @@ class SubscriptionSourceTest {
     }
 
     @Test
+    void recordsFromBeforeARestartAreReadByOtherThreadsThanNewOnes() throws Exception {
+        // Given
+        rig = rigs.open(2);
+        rig.append(0, "old");
+        rig.stop(0);
+        rig.lead(0);
+        CompletableFuture<Runnable> held = new CompletableFuture<>();
+        rig.coldReads = held::complete;
+        Subscriber history = rig.subscribe(LogRig.only(0));
+        Awaitility.await().until(held::isDone);
+        rig.coldReads = rig.reads;
+
+        // When
+        rig.append(1, "new");
+
+        // Then
+        assertThat(rig.subscribe(LogRig.only(1)).values(1)).containsExactly("new");
+        held.join().run();
+        assertThat(history.values(1)).containsExactly("old");
+    }
+
+    @Test
     void beginsWhereItIsTold() throws Exception {
         // Given
         rig = rigs.open(2);

@@ -121,6 +121,7 @@ final class NodeParts {
     final Security security;
     final Quotas quotas;
     final BackgroundTasks background;
+    final Executor coldReads;
     final Limits limits;
     final PartitionLimits partitionLimits;
     final TopicMeters topicMeters;
@@ -173,6 +174,7 @@ final class NodeParts {
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 options.metrics());
         this.background = BackgroundTasks.of(system);
+        this.coldReads = system.dispatchers().lookup(DispatcherSelector.fromConfig(DispatcherNames.COLD_READ));
         this.limits = NodeLimits.of(settings);
         this.topicMeters = new TopicMeters(options.metrics(), settings.intValue("sluice.metrics.topics.max"));
         this.meters = new PartitionMeters(topicMeters::traffic);
@@ -381,7 +383,8 @@ final class NodeParts {
                 groups.access,
                 NodeLimits.subscriptions(options.settings()),
                 subscriptionMeters,
-                reads);
+                reads,
+                coldReads);
         return new SnapshotSubscriptions(
                 engine,
                 new SnapshotContext(

@@ -158,6 +158,11 @@ final class RunningNode implements SluiceNode {
     }
 
     @Override
+    public Executor coldReads() {
+        return parts.coldReads;
+    }
+
+    @Override
     public DiskReserve diskReserve() {
         return parts.reserve;
     }

@@ -123,7 +123,7 @@ public final class ShareGroups implements Service.Instance, ShareStates, QueueSe
                         deadLetters(),
                         memoryFull,
                         metrics,
-                        context.background(),
+                        node.coldReads(),
                         clock,
                         context.options().clock()));
         this.access = new ShareRelay(

@@ -63,9 +63,11 @@ public final class ReadRoutes implements Routes {
     private final MemoryBudget memory;
     private final SchemaRecords schemas;
     private final Executor blocking;
+    private final Executor coldReads;
 
     public ReadRoutes(
             Node node, PartitionFinder finder, OtherNodes others, Waits waits, MemoryBudget memory, Executor blocking) {
+        this.coldReads = node.coldReads();
         this.finder = finder;
         this.others = others;
         this.limits = ReadLimits.of(node.settings());
@@ -194,7 +196,8 @@ public final class ReadRoutes implements Routes {
 
     private CompletionStage<HttpResponse> page(
             Exchange exchange, TopicInfo topic, PartitionHandle handle, ReadQuery query, Supplier<LogView> view) {
-        Executor timed = exchange.caller().timed(blocking);
+        boolean cached = view.get().isCached(query.offset(), query.bytesMax());
+        Executor timed = exchange.caller().timed(cached ? blocking : coldReads);
         return reader.retrying(timed, () -> respond(exchange, topic, handle, query, view.get(), timed))
                 .thenCompose(response -> response);
     }

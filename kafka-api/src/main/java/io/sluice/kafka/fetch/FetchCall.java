@@ -10,7 +10,6 @@ import io.sluice.kafka.api.LedPartitions;
 import io.sluice.kafka.api.Reply;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.log.LogView;
-import io.sluice.log.NotCachedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,10 +25,10 @@ import org.apache.kafka.common.message.FetchRequestData;
  *   LOOKING --- enough bytes, an error, or no wait asked for ---> ANSWERED
  *      ^  |                                                          ^
  *      |  +--- not enough, not ---> WAITING --- time is up, a newer fetch of the session, or the connection is gone
- *      |       downloaded, or a        |
+ *      |       in memory, or a         |
  *      |       position in doubt       |
- *      +--- a partition called, -------+
- *           or a download ended
+ *      +--- a partition called, or ----+
+ *           a download or load ended
  * </pre>
  *
  * Everything but {@link #wake} runs on the request's event loop, under the session's lock.
@@ -54,11 +53,13 @@ final class FetchCall {
     /** Null as long as there are none. */
     private DoubtfulPositions doubts;
 
-    /** Ends the wait for downloads; null if there is none. */
-    private CompletableFuture<Void> downloadWait;
+    /** Ends the wait for downloads and loads; null if there is none. */
+    private CompletableFuture<Void> readWait;
 
-    /** The session has a newer fetch, or the client is gone: this one has nothing to say any more. */
-    private boolean superseded;
+    /** Null until records have to be loaded from the disk. */
+    private DiskWait diskWait;
+
+    private boolean timeIsUp;
 
     /** @param incremental only what has changed is answered */
     FetchCall(
@@ -75,7 +76,8 @@ final class FetchCall {
         this.incremental = incremental;
         this.followers = FetchHandler.readsFromFollowers(context);
         this.closest = handler.closestReplica(context, request);
-        this.reader = new PartitionReader(handler.node(), context.access(), request.isolationLevel() == 1);
+        this.reader = new PartitionReader(
+                handler.node(), context.access(), handler.prefetcher(context), request.isolationLevel() == 1);
         this.maxBytes = Math.min(request.maxBytes(), handler.responseBytesMax(context));
         this.minBytes = Math.min(request.minBytes(), maxBytes);
         this.maxWaitMs = request.maxWaitMs();
@@ -108,8 +110,9 @@ final class FetchCall {
 
     private void onDeadline() {
         synchronized (session) {
+            timeIsUp = true;
             if (!answered) {
-                answer(superseded ? List.of() : readAll(new ResponseRoom(maxBytes)));
+                lookAgain();
             }
         }
     }
@@ -126,10 +129,13 @@ final class FetchCall {
         });
     }
 
-    /** The connection has ended: nobody waits for records any more. */
+    /** The session has a newer fetch, or the connection has ended: nobody waits for records any more. */
     private void onGone() {
-        superseded = true;
-        onDeadline();
+        synchronized (session) {
+            if (!answered) {
+                answer(List.of());
+            }
+        }
     }
 
     /** From any thread: a newer request of the session is here. */
@@ -154,44 +160,55 @@ final class FetchCall {
 
     private void lookAgain() {
         session.waits().takeCalls();
-        endDownloadWait();
+        endReadWait();
         if (!isDue()) {
             await();
             return;
         }
         ResponseRoom room = new ResponseRoom(maxBytes);
         List<PartitionRead> reads = readAll(room);
-        if (doubts != null && doubts.areOpen()) {
+        boolean loads = !room.loads().isEmpty() && handler.mayWait(waiting);
+        if (loads && diskWait == null) {
+            diskWait = new DiskWait(context.eventLoop(), this::wake);
+        }
+        if (doubts != null && doubts.areOpen() && !timeIsUp) {
             reads.forEach(PartitionRead::release);
             await();
-        } else if (!room.downloads().isEmpty() && mayWait() && reads.stream().noneMatch(PartitionRead::endsWait)) {
+        } else if (loads && diskWait.isForAll()) {
+            reads.forEach(PartitionRead::release);
+            // It registers at no partition, because one with an error would then count as quiet.
+            beginWait();
+            wakeAfter(List.of(CompletableFuture.allOf(room.loads().toArray(CompletableFuture<?>[]::new))));
+        } else if (((loads && !diskWait.isOver()) || (room.isIncomplete() && mayWait()))
+                && reads.stream().noneMatch(PartitionRead::endsWait)) {
             await();
-            awaitDownloads(room.downloads());
+            wakeAfter(room.awaited());
         } else {
             answer(reads);
         }
     }
 
-    private void awaitDownloads(List<NotCachedException> downloads) {
+    /** Looks again when the first of them has ended. */
+    private void wakeAfter(List<CompletableFuture<Void>> reads) {
         CompletableFuture<Void> stop = new CompletableFuture<>();
-        downloadWait = stop;
-        CompletableFuture<?> unused = Downloads.any(downloads, stop).thenRun(() -> {
+        readWait = stop;
+        CompletableFuture<?> unused = Downloads.any(reads, stop).thenRun(() -> {
             if (!stop.isDone()) {
                 wake();
             }
         });
     }
 
-    /** The downloads go on, for the next fetch. */
-    private void endDownloadWait() {
-        if (downloadWait != null) {
-            downloadWait.complete(null);
-            downloadWait = null;
+    /** The downloads and loads go on, for the next fetch. */
+    private void endReadWait() {
+        if (readWait != null) {
+            readWait.complete(null);
+            readWait = null;
         }
     }
 
     private boolean mayWait() {
-        return maxWaitMs > 0 && minBytes > 0 && handler.mayWait(waiting);
+        return !timeIsUp && maxWaitMs > 0 && minBytes > 0 && handler.mayWait(waiting);
     }
 
     /** Whether to answer now: something is wrong, enough is there, or nothing may be waited for. Partitions that don't exist keep nobody from waiting for the others. */
@@ -253,6 +270,10 @@ final class FetchCall {
 
     private void await() {
         register();
+        beginWait();
+    }
+
+    private void beginWait() {
         if (!waiting) {
             waiting = true;
             handler.waitBegins();
@@ -265,7 +286,10 @@ final class FetchCall {
 
     private void answer(List<PartitionRead> reads) {
         answered = true;
-        endDownloadWait();
+        endReadWait();
+        if (diskWait != null) {
+            diskWait.cancel();
+        }
         if (waiting) {
             handler.waitEnds();
             deadline.cancel(false);
@@ -280,6 +304,7 @@ final class FetchCall {
             bytes += read.length();
             if (read.length() > 0) {
                 session.moveToEnd(read.partition());
+                count(read);
             } else if (read.preferredReplica() >= 0) {
                 closest.sent(read.partition());
             }
@@ -291,6 +316,14 @@ final class FetchCall {
             session.cancelWaits();
         }
         reply.send(new FetchResponse(context, handler.services(), session.id(), reads));
+    }
+
+    private void count(PartitionRead read) {
+        PartitionHandle handle = read.partition().readFrom;
+        handle.sent(read.length());
+        if (!handle.leads()) {
+            handler.redirects().servedByFollower(read.length());
+        }
     }
 
     private List<PartitionRead> readAll(ResponseRoom room) {
@@ -321,14 +354,8 @@ final class FetchCall {
         if (elsewhere >= 0) {
             return reader.elsewhere(partition, view, elsewhere);
         }
-        PartitionRead read = reader.read(partition, handle, view, room);
-        if (read.length() > 0) {
-            handle.sent(read.length());
-        }
-        if (!handle.leads()) {
-            handler.redirects().servedByFollower(read.length());
-        }
-        return read;
+        partition.readFrom = handle;
+        return reader.read(partition, handle, view, room);
     }
 
     private PartitionRead doubt(FetchPartition partition, PartitionHandle handle, PartitionRead wrong) {

@@ -3,8 +3,10 @@ package io.sluice.kafka.fetch;
 
 import io.micrometer.core.instrument.Gauge;
 import io.netty.buffer.ByteBuf;
+import io.sluice.actors.read.Prefetcher;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.quota.QuotaType;
+import io.sluice.kafka.api.ConnectionStates;
 import io.sluice.kafka.api.FrameHandler;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.Reply;
@@ -125,6 +127,20 @@ public final class FetchHandler implements FrameHandler {
         }
         Redirects sent = context.connection().states().of(this, () -> new Redirects(services.clock(), redirects));
         return new ClosestReplica(node(), rack, sent);
+    }
+
+    Prefetcher prefetcher(RequestContext context) {
+        return context.connection()
+                .states()
+                .of(Loads.class, () -> new Loads(new Prefetcher(node().coldReads())))
+                .prefetcher();
+    }
+
+    private record Loads(Prefetcher prefetcher) implements ConnectionStates.State {
+        @Override
+        public void connectionClosed() {
+            prefetcher.cancel();
+        }
     }
 
     @Override

@@ -44,6 +44,9 @@ final class FetchPartition {
 
     long sentLogStartOffset = UNKNOWN;
 
+    /** Where its records were last read, so that they can be counted once they are sent. */
+    PartitionHandle readFrom;
+
     private MetadataImage image;
     private TopicInfo topic;
 

@@ -4,6 +4,7 @@ package io.sluice.kafka.fetch;
 import io.sluice.actors.download.Downloads;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.read.DamagedOffsets;
+import io.sluice.actors.read.Prefetcher;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.MetadataImage;
@@ -31,10 +32,12 @@ final class PartitionReader {
 
     private final Node node;
     private final Access access;
+    private final Prefetcher prefetcher;
     private final boolean committedOnly;
     private final Bound bound;
 
-    PartitionReader(Node node, Access access, boolean committedOnly) {
+    PartitionReader(Node node, Access access, Prefetcher prefetcher, boolean committedOnly) {
+        this.prefetcher = prefetcher;
         this.access = access;
         this.node = node;
         this.committedOnly = committedOnly;
@@ -160,6 +163,10 @@ final class PartitionReader {
         if (partition.fetchOffset >= end(view) || !room.mayTake(partition, view, bound)) {
             return PartitionRead.empty(partition, view, committedOnly);
         }
+        if (!view.isCached(partition.fetchOffset, room.bytes(partition))) {
+            load(partition, handle, view, room);
+            return PartitionRead.empty(partition, view, committedOnly);
+        }
         try {
             long offset = partition.fetchOffset;
             LogSlice slice = view.read(offset, room.bytes(partition), room.isEmpty(), bound);
@@ -192,6 +199,14 @@ final class PartitionReader {
                         e);
             }
             return PartitionRead.failed(partition, ErrorCode.KAFKA_STORAGE_ERROR, null);
+        }
+    }
+
+    private void load(FetchPartition partition, PartitionHandle handle, LogView view, ResponseRoom room) {
+        if (room.mayLoad()) {
+            room.awaits(
+                    prefetcher.load(handle.partition(), view, partition.fetchOffset, room.bytes(partition), bound),
+                    available(partition, view));
         }
     }
 

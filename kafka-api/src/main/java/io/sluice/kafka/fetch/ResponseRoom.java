@@ -6,6 +6,8 @@ import io.sluice.log.LogView.Bound;
 import io.sluice.log.NotCachedException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * The room that is left in a response. It takes whole batches only, because clients fail on the beginning of one. The first batch is taken however large it is, so that
@@ -19,7 +21,12 @@ final class ResponseRoom {
     /** What is left for partitions that wait for a download. They take no room from those that have records now. */
     private long leftForDownloads;
 
-    private List<NotCachedException> downloads = List.of();
+    private List<CompletableFuture<Void>> downloads = List.of();
+
+    /** The loads from the disk that partitions wait for, and their bytes. They take no room either. */
+    private List<CompletableFuture<Void>> loads = List.of();
+
+    private long loadingBytes;
 
     ResponseRoom(int bytes) {
         this.left = bytes;
@@ -55,12 +62,34 @@ final class ResponseRoom {
         if (downloads.isEmpty()) {
             downloads = new ArrayList<>();
         }
-        downloads.add(download);
+        downloads.add(download.ready().toCompletableFuture());
         leftForDownloads -= Math.max(1, partition.maxBytes);
     }
 
-    List<NotCachedException> downloads() {
-        return downloads;
+    /** No more is loaded than the response could hold. */
+    boolean mayLoad() {
+        return loads.isEmpty() || loadingBytes < left;
+    }
+
+    void awaits(CompletableFuture<Void> load, long bytes) {
+        if (loads.isEmpty()) {
+            loads = new ArrayList<>();
+        }
+        loads.add(load);
+        loadingBytes += bytes;
+    }
+
+    List<CompletableFuture<Void>> loads() {
+        return loads;
+    }
+
+    /** Whether any partition waits for a download or a load. */
+    boolean isIncomplete() {
+        return !downloads.isEmpty() || !loads.isEmpty();
+    }
+
+    List<CompletableFuture<Void>> awaited() {
+        return Stream.concat(downloads.stream(), loads.stream()).toList();
     }
 
     /** A partition has given so many bytes: 0 if its next batch does not fit. */

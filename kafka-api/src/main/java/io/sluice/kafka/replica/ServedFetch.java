@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.replica;
 
+import io.sluice.actors.read.Prefetcher;
 import io.sluice.actors.repair.FetchCheck;
 import io.sluice.actors.replication.FetchReply;
 import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.log.LogView;
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** One fetch of a replica on another broker, from its arrival until its answer leaves. */
@@ -53,6 +55,19 @@ final class ServedFetch implements FetchReply, Runnable {
     /** Null where there are no records to send. */
     LogView view() {
         return view;
+    }
+
+    boolean needsLoad(int maxBytes) {
+        return view != null
+                && answer instanceof ReplicaMessage.Records records
+                && !view.isCached(records.offset(), maxBytes);
+    }
+
+    /** Has its records brought into the page cache, and comes home again. */
+    void load(Prefetcher prefetcher, int maxBytes) {
+        CompletableFuture<Void> unused = prefetcher
+                .load(key, view, ((ReplicaMessage.Records) answer).offset(), maxBytes, LogView.Bound.LOG_END)
+                .thenRun(() -> owner.answered(this));
     }
 
     boolean needsPreparation() {

@@ -3,6 +3,7 @@ package io.sluice.kafka.replica;
 
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.sluice.actors.read.Prefetcher;
 import io.sluice.actors.repair.FetchCheck;
 import io.sluice.actors.repair.Repairs;
 import io.sluice.actors.replication.ReplicaKey;
@@ -60,11 +61,13 @@ final class ServedFetches implements ConnectionStates.State, ServedLink.Answers 
     private final Deque<ServedFetch> ready = new ArrayDeque<>();
     private final ServedLink link;
     private final Executor checks;
+    private final Prefetcher prefetcher;
     private int partitionMaxBytes;
 
     ServedFetches(
             int broker, EventLoop loop, Node node, ReplicaFetchLimits limits, ServedMetrics metrics, Executor checks) {
         this.checks = checks;
+        this.prefetcher = new Prefetcher(node.coldReads());
         this.broker = broker;
         this.loop = loop;
         this.node = node;
@@ -116,13 +119,19 @@ final class ServedFetches implements ConnectionStates.State, ServedLink.Answers 
 
     @Override
     public boolean isReady() {
-        while (!ready.isEmpty() && (ready.peek().isGivenUp() || ready.peek().needsPreparation())) {
-            ServedFetch fetch = ready.remove();
-            if (!fetch.isGivenUp()) {
-                prepare(fetch);
+        while (!ready.isEmpty()) {
+            ServedFetch fetch = ready.peek();
+            if (fetch.isGivenUp()) {
+                ready.remove();
+            } else if (fetch.needsLoad(partitionMaxBytes)) {
+                ready.remove().load(prefetcher, partitionMaxBytes);
+            } else if (fetch.needsPreparation()) {
+                prepare(ready.remove());
+            } else {
+                return true;
             }
         }
-        return !ready.isEmpty();
+        return false;
     }
 
     private void prepare(ServedFetch fetch) {
@@ -225,6 +234,7 @@ final class ServedFetches implements ConnectionStates.State, ServedLink.Answers 
     @Override
     public void connectionClosed() {
         link.close();
+        prefetcher.cancel();
         List.copyOf(open.keySet()).forEach(this::giveUp);
         ready.clear();
     }

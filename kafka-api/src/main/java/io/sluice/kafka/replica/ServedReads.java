@@ -7,6 +7,7 @@ import io.sluice.actors.partition.DataWaiter;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.read.DamagedOffsets;
 import io.sluice.actors.read.IntactBatches;
+import io.sluice.actors.read.Prefetcher;
 import io.sluice.actors.replication.RemoteLogs.Answer;
 import io.sluice.actors.replication.RemoteLogs.Await;
 import io.sluice.actors.replication.RemoteLogs.Find;
@@ -34,6 +35,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -44,6 +46,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  *   read  --------------------------------------------------------> READY --- a response has room ---> sent
+ *   read of old records --> their load into the page cache ---------^
  *   find, when --> a thread that may wait for the disk -------------^
  *   await --> WAITING --- there are records, or the leader is gone -^
  *                |
@@ -73,9 +76,11 @@ final class ServedReads implements ConnectionStates.State, ServedLink.Answers {
     private final Map<Long, Waiter> waiters = new HashMap<>();
     private final Deque<Ready> ready = new ArrayDeque<>();
     private final ServedLink link;
+    private final Prefetcher prefetcher;
 
     ServedReads(EventLoop loop, HandlerServices services, ReplicaFetchLimits limits, ServedReadMetrics metrics) {
         this.services = services;
+        this.prefetcher = new Prefetcher(services.node().coldReads());
         this.limits = limits;
         this.metrics = metrics;
         this.link = new ServedLink(loop, limits, metrics.link, this);
@@ -126,11 +131,14 @@ final class ServedReads implements ConnectionStates.State, ServedLink.Answers {
     /** What is beyond the log may be in that of a later leader, of which this one has not heard (docs/internals/replication.md). */
     private void read(long number, Read read) {
         PartitionHandle handle = leader(read.key());
-        if (handle != null
-                && read.maxBytes() > 0
-                && read.offset() > handle.view().logEndOffset()) {
+        int most = Math.min(read.maxBytes(), limits.partitionMaxBytes());
+        if (handle != null && most > 0 && read.offset() > handle.view().logEndOffset()) {
             handle.confirmLeads(leads -> link.run(
                     () -> ready.add((left, first) -> leads ? read(number, read, left, first) : notLed(number))));
+        } else if (handle != null && most > 0 && !handle.view().isCached(read.offset(), most)) {
+            CompletableFuture<Void> unused = prefetcher
+                    .load(number, handle.view(), read.offset(), most, read.bound())
+                    .thenRun(() -> link.run(() -> ready.add((left, first) -> read(number, read, left, first))));
         } else {
             ready.add((left, first) -> read(number, read, left, first));
         }
@@ -328,6 +336,7 @@ final class ServedReads implements ConnectionStates.State, ServedLink.Answers {
     @Override
     public void connectionClosed() {
         link.close();
+        prefetcher.cancel();
         List.copyOf(waiters.keySet()).forEach(this::giveUp);
         ready.clear();
     }

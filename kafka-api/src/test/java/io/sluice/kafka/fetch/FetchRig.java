@@ -7,6 +7,7 @@ import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.kafka.testing.Broker;
 import io.sluice.kafka.testing.FakePartition;
 import io.sluice.kafka.testing.RawClient;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,9 +41,13 @@ abstract class FetchRig {
         return BrokerSettings.defaults();
     }
 
+    Broker newBroker() throws IOException {
+        return new Broker(settings());
+    }
+
     @BeforeEach
     void start() throws Exception {
-        broker = new Broker(settings());
+        broker = newBroker();
         partitions = broker.topic("orders", 4);
         client = broker.client();
     }

@@ -150,6 +150,23 @@ class RemoteLogsIT {
     }
 
     @Test
+    void aReadThatWaitsForTheDiskDoesNotHoldBackAnother() throws Exception {
+        partitions.get(0).appendNow(Batches.of("old"));
+        partitions.get(1).appendNow(Batches.of("new"));
+        CompletableFuture<Void> disk = partitions.get(0).evict();
+        CompletableFuture<Answer> held = ask(new Read(key(0), Bound.HIGH_WATERMARK, 0, ALL));
+        Awaitility.await().until(() -> partitions.get(0).diskReads.get() == 1);
+
+        try {
+            assertThat(values(read(1, 0, ALL))).containsExactly("new");
+        } finally {
+            disk.complete(null);
+        }
+
+        assertThat(values(answer(held))).containsExactly("old");
+    }
+
+    @Test
     void aNewLeaderTellsTheCommittedEndOnlyWhenItKnowsIt() throws Exception {
         // Given
         FakePartition partition = partitions.get(0);

@@ -10,6 +10,7 @@ import io.sluice.kafka.replica.FakeReplicas.Asked;
 import io.sluice.kafka.testing.Batches;
 import io.sluice.log.TierMark;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
@@ -41,6 +42,31 @@ class ReplicaFetchIT extends ReplicaFetchFixture {
         assertThat(served("bytes")).isEqualTo(count("bytes"));
         Awaitility.await().untilAsserted(() -> assertThat(count("memory")).isZero());
         assertThat(follower.unreachable).hasValue(0);
+    }
+
+    @Test
+    void aPartitionThatWaitsForTheDiskDoesNotHoldBackAnother() throws Exception {
+        // Given
+        ReplicaKey old = replicas.partition(0);
+        ReplicaKey live = replicas.partition(1);
+        replicas.append(old, Batches.of("old"));
+        CompletableFuture<Void> disk = replicas.logs.get(old).evict();
+        fetcher(LIMITS);
+        follower.follows = true;
+        follower.fetch(old, LEADER, 0);
+        follower.fetch(live, LEADER, 0);
+        Awaitility.await().until(() -> replicas.logs.get(old).diskReads.get() == 1);
+
+        // When
+        replicas.append(live, Batches.of("new"));
+
+        // Then
+        try {
+            assertCopied(live);
+        } finally {
+            disk.complete(null);
+        }
+        assertCopied(old);
     }
 
     @Test

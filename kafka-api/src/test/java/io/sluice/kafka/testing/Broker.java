@@ -24,18 +24,22 @@ public final class Broker implements AutoCloseable {
     }
 
     public Broker(BrokerSettings settings) throws IOException {
-        this(settings, ListenerLimits.of(settings));
+        this(settings, Cluster.EVENT_LOOPS);
+    }
+
+    public Broker(BrokerSettings settings, int eventLoops) throws IOException {
+        this(settings, ListenerLimits.of(settings), eventLoops);
     }
 
     public Broker(ListenerLimits limits) throws IOException {
-        this(BrokerSettings.defaults(), limits);
+        this(BrokerSettings.defaults(), limits, Cluster.EVENT_LOOPS);
     }
 
-    private Broker(BrokerSettings settings, ListenerLimits limits) throws IOException {
+    private Broker(BrokerSettings settings, ListenerLimits limits, int eventLoops) throws IOException {
         node.settings = settings;
         listener = KafkaListener.start(
                 node,
-                ListenerOptions.of("127.0.0.1", 0, meters).withLimits(limits).withEventLoops(Cluster.EVENT_LOOPS));
+                ListenerOptions.of("127.0.0.1", 0, meters).withLimits(limits).withEventLoops(eventLoops));
     }
 
     /** A topic whose partitions are led here. */

@@ -34,6 +34,7 @@ import io.sluice.cluster.share.ShareGroups;
 import io.sluice.cluster.tls.TlsSource;
 import io.sluice.cluster.transaction.MarkerWriter;
 import io.sluice.log.ErrorCode;
+import io.sluice.testing.OwnThread;
 import io.sluice.testing.node.OpenSecurity;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -50,6 +51,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 
@@ -147,6 +149,11 @@ public class FakeNode implements Node {
 
     /** Null unless a test needs them. */
     public volatile TransactionCoordinators transactions;
+
+    @Override
+    public Executor coldReads() {
+        return OwnThread::start;
+    }
 
     @Override
     public TransactionCoordinators transactions() {

@@ -92,6 +92,15 @@ public final class FakePartition implements PartitionHandle, AutoCloseable {
     /** Reads and searches that needed the object store. */
     public final AtomicInteger tieredReads = new AtomicInteger();
 
+    /** Reads and loads wait for it, as for a slow disk. Null if all is cached. */
+    private volatile CompletableFuture<Void> disk;
+
+    /** Reads and loads that have met the slow disk. */
+    public final AtomicInteger diskReads = new AtomicInteger();
+
+    /** Bytes that were counted as sent to clients. */
+    public final AtomicInteger sentBytes = new AtomicInteger();
+
     /** Keeps appends from being answered while true. */
     public volatile boolean stalled;
 
@@ -169,6 +178,27 @@ public final class FakePartition implements PartitionHandle, AutoCloseable {
         bytes.put(Batches.bytes(records)).flip();
         append(bytes, AppendOrigin.CLIENT, (short) 1, 1_000, done::complete);
         done.join();
+    }
+
+    /** The records leave the page cache. The disk delivers them once the result is completed. */
+    public CompletableFuture<Void> evict() {
+        CompletableFuture<Void> slow = new CompletableFuture<>();
+        disk = slow;
+        return slow;
+    }
+
+    private void awaitDisk() {
+        CompletableFuture<Void> slow = disk;
+        if (slow != null) {
+            diskReads.incrementAndGet();
+            slow.join();
+            disk = null;
+        }
+    }
+
+    @Override
+    public void sent(int bytes) {
+        sentBytes.addAndGet(bytes);
     }
 
     /** Shortens the file behind the view, as a truncation does to slices that were taken before it. */
@@ -356,7 +386,18 @@ public final class FakePartition implements PartitionHandle, AutoCloseable {
         }
 
         @Override
+        public boolean isCached(long offset, int maxBytes) {
+            return disk == null;
+        }
+
+        @Override
+        public void load(long offset, int maxBytes, Bound bound) {
+            awaitDisk();
+        }
+
+        @Override
         public LogSlice read(long offset, int maxBytes, boolean atLeastOneBatch, Bound bound) throws IOException {
+            awaitDisk();
             if (unreadable) {
                 throw new IOException("the disk is broken");
             }

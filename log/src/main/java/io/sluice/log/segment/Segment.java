@@ -28,6 +28,7 @@ public final class Segment {
     private final IndexFile indexFile;
     private final AbortedFile aborted;
     private final SegmentReader reader;
+    private final SegmentLoader loader;
 
     // The writer's.
     private int sizeBytes;
@@ -42,7 +43,7 @@ public final class Segment {
     // Published. The size and end of a segment that is no longer written to never change.
     private volatile SegmentIndex.Snapshot publishedIndex;
     /** Takes its place unless the segment is written to. Indexes can need 4 MB for each GB, so the collector may drop this one. */
-    private SoftReference<SegmentIndex.Snapshot> cachedIndex;
+    private volatile SoftReference<SegmentIndex.Snapshot> cachedIndex;
 
     private volatile RecentBatches.Snapshot publishedRecent = RecentBatches.Snapshot.EMPTY;
     private volatile long maxTimestampMs = UNKNOWN;
@@ -65,6 +66,7 @@ public final class Segment {
         this.baseOffset = baseOffset;
         this.handle = new SegmentHandle(files, pool, file, baseOffset);
         this.reader = new SegmentReader(this, handle);
+        this.loader = new SegmentLoader(this, handle);
         this.offsetCheck = new OffsetCheck(this, handle);
         this.aborted = new AbortedFile(files, folder.resolve(SegmentFiles.aborted(baseOffset)));
         this.indexFile = new IndexFile(files, folder.resolve(SegmentFiles.index(baseOffset)), baseOffset);
@@ -246,6 +248,7 @@ public final class Segment {
         SegmentHandle.OpenFile open = handle.acquire(true);
         try {
             writeFully(open.file(), buffers, count);
+            loader.written(sizeBytes, nowMs);
             if (sizeBytes == 0) {
                 sinceMs = nowMs;
             }
@@ -401,9 +404,15 @@ public final class Segment {
         return known != null ? known : cachedIndex();
     }
 
+    /** Null if the index would have to be read. It does not wait for a thread that reads it. */
+    SegmentIndex.Snapshot indexInMemory() {
+        SegmentIndex.Snapshot known = publishedIndex;
+        SoftReference<SegmentIndex.Snapshot> cached = cachedIndex;
+        return known != null || cached == null ? known : cached.get();
+    }
+
     private synchronized SegmentIndex.Snapshot cachedIndex() throws IOException {
-        SegmentIndex.Snapshot known =
-                publishedIndex != null || cachedIndex == null ? publishedIndex : cachedIndex.get();
+        SegmentIndex.Snapshot known = indexInMemory();
         if (known == null) {
             known = readIndex().snapshot();
             cachedIndex = new SoftReference<>(known);
@@ -461,6 +470,10 @@ public final class Segment {
     /** Finds batches and cuts slices; any thread. */
     SegmentReader reader() {
         return reader;
+    }
+
+    SegmentLoader loader() {
+        return loader;
     }
 
     RecentBatches.Snapshot recent() {

@@ -102,7 +102,7 @@ final class SegmentReader {
     }
 
     /** Position of a batch at or shortly before an offset, without reading batches. */
-    int approximatePosition(long offset, int size) throws IOException {
+    int approximatePosition(SegmentIndex.Snapshot entries, long offset, int size) {
         if (offset <= segment.baseOffset()) {
             return 0;
         }
@@ -111,9 +111,18 @@ final class SegmentReader {
             int batch = latest.firstEndingAtOrAfter(offset);
             return batch < latest.count() ? Math.min(size, latest.position(batch)) : size;
         }
-        SegmentIndex.Snapshot entries = segment.index();
         return Math.min(size, entries.position(entries.floorByOffset((int)
                 Math.min(Integer.MAX_VALUE, Math.max(0, offset - segment.baseOffset())))));
+    }
+
+    /** The same without any I/O. If the index is not in memory, it assumes that all records have the same size. */
+    int estimatePosition(long offset, int size) {
+        SegmentIndex.Snapshot entries = segment.indexInMemory();
+        if (entries != null) {
+            return approximatePosition(entries, offset, size);
+        }
+        double share = (double) (offset - segment.baseOffset()) / Math.max(1, segment.endOffset() - segment.baseOffset());
+        return (int) (size * Math.max(0, Math.min(1, share)));
     }
 
     /**

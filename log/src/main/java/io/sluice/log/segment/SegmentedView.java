@@ -4,6 +4,7 @@ package io.sluice.log.segment;
 import io.sluice.log.AbortedTransaction;
 import io.sluice.log.Damage;
 import io.sluice.log.DamagedRangeException;
+import io.sluice.log.LogContext;
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
@@ -19,6 +20,7 @@ import io.sluice.log.transaction.OpenTransactions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiPredicate;
 
 /** A {@link LogView} over the segments that there were when it was taken. */
 public final class SegmentedView implements LogView {
@@ -36,7 +38,7 @@ public final class SegmentedView implements LogView {
     private final long logEndOffset;
     private final int lastEpoch;
     private final LeaderEpochHistory epochs;
-    private final int maxDecompressedBytes;
+    private final LogContext context;
 
     public SegmentedView(
             SegmentSet segments,
@@ -48,7 +50,7 @@ public final class SegmentedView implements LogView {
             long logEndOffset,
             int lastEpoch,
             LeaderEpochHistory epochs,
-            int maxDecompressedBytes) {
+            LogContext context) {
         this.segments = segments.array();
         this.active = segments.active().extent();
         this.damage = segments.damage();
@@ -63,7 +65,7 @@ public final class SegmentedView implements LogView {
         this.logEndOffset = logEndOffset;
         this.lastEpoch = lastEpoch;
         this.epochs = epochs;
-        this.maxDecompressedBytes = maxDecompressedBytes;
+        this.context = context;
     }
 
     /** A view with a given last stable offset, which does not know when its oldest transaction started. */
@@ -75,7 +77,7 @@ public final class SegmentedView implements LogView {
             long logEndOffset,
             int lastEpoch,
             LeaderEpochHistory epochs,
-            int maxDecompressedBytes) {
+            LogContext context) {
         this(
                 segments,
                 logStartOffset,
@@ -86,7 +88,7 @@ public final class SegmentedView implements LogView {
                 logEndOffset,
                 lastEpoch,
                 epochs,
-                maxDecompressedBytes);
+                context);
     }
 
     private static OpenTransactions openFrom(long offset) {
@@ -302,28 +304,78 @@ public final class SegmentedView implements LogView {
         if (offset >= end) {
             return 0;
         }
+        int first = segmentOf(offset);
+        int last = segmentOf(end);
+        long bytes = -estimatePosition(first, offset);
+        for (int i = first; i < last; i++) {
+            bytes += sizeOf(i);
+        }
+        return Math.max(0, bytes + (end == logEndOffset ? active.sizeBytes() : estimatePosition(last, end)));
+    }
+
+    private int estimatePosition(int segment, long offset) {
+        return segments[segment].reader().estimatePosition(offset, sizeOf(segment));
+    }
+
+    @Override
+    public boolean isCached(long offset, int maxBytes) {
+        long nowMs = context.clock().millis();
+        return inSegmentsOfRead(offset, (segment, size) -> segment.loader().isCached(offset, maxBytes, size, nowMs));
+    }
+
+    @Override
+    public void load(long offset, int maxBytes, Bound bound) {
+        context.meters().coldReads.increment();
+        context.meters().coldReadsActive.incrementAndGet();
         try {
-            int first = segmentOf(offset);
-            int last = segmentOf(end);
-            long bytes = -approximatePosition(first, offset);
-            for (int i = first; i < last; i++) {
-                bytes += sizeOf(i);
-            }
-            return Math.max(0, bytes + (end == logEndOffset ? active.sizeBytes() : approximatePosition(last, end)));
-        } catch (IOException e) {
-            // An index that can't be read will be found out by the read that follows.
-            return 0;
+            // The read comes first, because other readers rely on the index and the aborts once the bytes are loaded.
+            rehearseRead(offset, maxBytes, bound);
+            inSegmentsOfRead(offset, (segment, size) -> {
+                segment.loader().load(offset, maxBytes, size, context.clock());
+                return true;
+            });
+        } finally {
+            context.meters().coldReadsActive.decrementAndGet();
         }
     }
 
-    private int approximatePosition(int segment, long offset) throws IOException {
-        return segments[segment].reader().approximatePosition(offset, sizeOf(segment));
+    private void rehearseRead(long offset, int maxBytes, Bound bound) {
+        try {
+            LogSlice slice = read(offset, maxBytes, true, bound);
+            try {
+                if (bound == Bound.LAST_STABLE_OFFSET) {
+                    abortedTransactions(offset, slice);
+                }
+            } finally {
+                slice.release();
+            }
+        } catch (IOException | RuntimeException ignored) {
+            // The reader meets the same failure, and reports it.
+        }
+    }
+
+    /** Tests the segment that holds an offset, and the next one with batches if a gap may lead a read there. */
+    private boolean inSegmentsOfRead(long offset, BiPredicate<Segment, Integer> test) {
+        if (offset < logStartOffset || offset >= logEndOffset) {
+            return true;
+        }
+        for (int i = segmentOf(offset); i < segments.length; i++) {
+            Segment segment = segments[i].latest();
+            int size = segment == segments[i] ? sizeOf(i) : segment.sizeBytes();
+            if (size > 0 && !test.test(segment, size)) {
+                return false;
+            }
+            if (size > 0 && (offset <= segment.baseOffset() || !mayHaveGaps(offset))) {
+                break;
+            }
+        }
+        return true;
     }
 
     @Override
     public TimestampedOffset offsetForTimestamp(long timestampMs, Bound bound) throws IOException {
         long end = offsetOf(bound);
-        Decompressor decompressor = new Decompressor(maxDecompressedBytes);
+        Decompressor decompressor = new Decompressor(context.limits().maxDecompressedBytes());
         for (int i = 0; i < segments.length && segments[i].baseOffset() < end; i++) {
             int at = i;
             TimestampedOffset found = in(
@@ -377,7 +429,7 @@ public final class SegmentedView implements LogView {
 
     /** What headers promise no visible record has: the log starts behind it, or it is a control record's time. Looks everywhere. */
     private TimestampedOffset latestOfAll(long end) throws IOException {
-        Decompressor decompressor = new Decompressor(maxDecompressedBytes);
+        Decompressor decompressor = new Decompressor(context.limits().maxDecompressedBytes());
         TimestampedOffset latest = null;
         for (int i = 0; i < segments.length && segments[i].baseOffset() < end; i++) {
             TimestampedOffset before = latest;

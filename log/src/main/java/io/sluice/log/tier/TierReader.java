@@ -140,7 +140,7 @@ public final class TierReader {
                 chunk.endOffset(),
                 -1,
                 LeaderEpochHistory.EMPTY,
-                logs.limits().maxDecompressedBytes());
+                logs);
     }
 
     void readAhead(Place from, long limit) {

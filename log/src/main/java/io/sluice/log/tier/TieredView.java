@@ -89,6 +89,17 @@ public record TieredView(
         return slice;
     }
 
+    /** True below the local start, where a read waits for its download instead. */
+    @Override
+    public boolean isCached(long offset, int maxBytes) {
+        return local.isCached(offset, maxBytes);
+    }
+
+    @Override
+    public void load(long offset, int maxBytes, Bound bound) {
+        local.load(offset, maxBytes, bound);
+    }
+
     @Override
     public List<AbortedTransaction> abortedTransactions(long from, LogSlice slice) throws IOException {
         TierReader.Place place = from < localStartOffset() && slice.length() > 0 ? locate(from) : null;

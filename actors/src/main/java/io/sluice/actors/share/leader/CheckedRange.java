@@ -14,7 +14,7 @@ import java.util.List;
  * each, and their batch should be checked only once.
  */
 final class CheckedRange {
-    private static final int READ_BYTES = 64 << 10;
+    static final int READ_BYTES = 64 << 10;
 
     private long from;
     private long to;

@@ -41,6 +41,7 @@ final class LogScan {
     private final List<LogSlice> slices = new ArrayList<>();
     private long bytes;
     private boolean full;
+    private boolean begun;
     private Missing missing;
 
     /** Where the scan is in the log: the next batch holds or follows this offset. */
@@ -93,6 +94,9 @@ final class LogScan {
 
     private void read() throws IOException {
         offset = acquisition.next();
+        if (stopsAtColdRecords()) {
+            return;
+        }
         LogSlice slice = view.read(offset, Integer.MAX_VALUE, true, config.bound());
         scanned = 0;
         taken = 0;
@@ -113,7 +117,17 @@ final class LogScan {
         }
     }
 
+    /** The caller has had the first batch loaded. The next fetch continues where the page cache may end. */
+    private boolean stopsAtColdRecords() {
+        full |= begun && !view.isCached(offset, CheckedRange.READ_BYTES);
+        return full;
+    }
+
     private boolean visit(Batch batch) throws IOException {
+        if (stopsAtColdRecords()) {
+            return false;
+        }
+        begun = true;
         checked.require(view, offset, config.bound());
         offset = batch.lastOffset() + 1;
         acquisition.skipTo(batch.baseOffset());

@@ -23,8 +23,16 @@ import java.util.function.Consumer;
  * check for records and wait for them without a message, so idle partitions cost little.
  */
 public final class ShareHandle {
-    /** A request. Exactly one of its functions is called. */
-    record Call(Consumer<SharePartition> run, BiConsumer<ErrorCode, String> refuse) {}
+    /**
+     * A request. Exactly one of its functions is called.
+     *
+     * @param reads whether it reads records
+     */
+    record Call(Consumer<SharePartition> run, BiConsumer<ErrorCode, String> refuse, boolean reads) {
+        Call(Consumer<SharePartition> run, BiConsumer<ErrorCode, String> refuse) {
+            this(run, refuse, false);
+        }
+    }
 
     /**
      * A fetch that waits for records.
@@ -77,7 +85,10 @@ public final class ShareHandle {
 
     /** Acquires what is available now. The reply runs on any thread. */
     public void fetch(Demand demand, Consumer<Fetched> reply) {
-        submit(new Call(share -> reply.accept(share.fetch(demand)), (error, message) -> reply.accept(refusal)));
+        submit(new Call(
+                share -> reply.accept(share.fetch(demand)),
+                (error, message) -> reply.accept(refusal),
+                demand.maxRecords() > 0));
     }
 
     /** Counts bytes that go to a Kafka client. */
@@ -149,6 +160,10 @@ public final class ShareHandle {
             used = !waiters.isEmpty();
         }
         return before;
+    }
+
+    Call peekCall() {
+        return calls.peek();
     }
 
     Call nextCall() {

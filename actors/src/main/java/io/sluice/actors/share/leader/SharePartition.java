@@ -49,6 +49,9 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
     /** Without other writes, the state is checked this often, in case the notice of a reset was lost. */
     private static final long VERIFY_MS = 30_000;
 
+    /** So many bytes are in the page cache before a fetch begins. It ends where they do. */
+    private static final int CACHED_BYTES = 1 << 20;
+
     private static final long RETRY_MIN_MS = 25;
     private static final long RETRY_MAX_MS = 1_000;
     private static final int DEAD_LETTER_FAILURES_BEFORE_WARNING = 6;
@@ -63,6 +66,7 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
         DATA_AVAILABLE,
         AWAIT_AGAIN,
         DOWNLOAD_ENDED,
+        LOAD_ENDED,
         TICK,
         READ,
         WRITE,
@@ -99,6 +103,7 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
     private int stateFailures;
     private int deadLetterFailures;
     private boolean sendsDeadLetters;
+    private boolean waitsForDisk;
 
     /** What {@link #dataWaiter} is registered for; null if it is not registered. */
     private LogView.Bound awaited;
@@ -224,10 +229,35 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
         window.configure(config(), node.memoryFull().getAsBoolean() ? Math.min(span, LOW_MEMORY_SPAN) : span);
         window.advance(nowMs, partition.view().logStartOffset());
         serveWaiters();
-        for (ShareHandle.Call call = handle.nextCall(); call != null; call = handle.nextCall()) {
-            call.run().accept(this);
+        for (ShareHandle.Call call = handle.peekCall(); call != null; call = handle.peekCall()) {
+            // Later calls wait too: a release must not overtake a fetch of its owner.
+            if (call.reads() && !ensureCached()) {
+                break;
+            }
+            handle.nextCall().run().accept(this);
         }
         serveWaiters();
+    }
+
+    /** Whether the next records can be read without waiting for the disk. If not, another thread loads them. */
+    private boolean ensureCached() {
+        LogView view = partition.view();
+        long offset = Math.max(window.nextOffset(), view.logStartOffset());
+        if (view.isCached(offset, CACHED_BYTES)) {
+            return true;
+        }
+        if (!waitsForDisk) {
+            waitsForDisk = true;
+            LogView.Bound bound = window.config().bound();
+            node.background().execute(() -> {
+                try {
+                    view.load(offset, CACHED_BYTES, bound);
+                } finally {
+                    tell(Task.LOAD_ENDED);
+                }
+            });
+        }
+        return false;
     }
 
     private void serveWaiters() {
@@ -235,7 +265,7 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
         long end = window.config().endOf(partition.view());
         publish();
         while (handle.hasRecords()) {
-            if (!handle.hasWaiters()) {
+            if (!handle.hasWaiters() || !ensureCached()) {
                 return;
             }
             ShareHandle.Waiter waiter = handle.nextWaiter(handle.availableBytes());
@@ -274,6 +304,7 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
             case DATA_AVAILABLE -> onDataAvailable();
             case AWAIT_AGAIN -> awaited = null;
             case DOWNLOAD_ENDED -> missingOffset = DeliveryWindow.NONE;
+            case LOAD_ENDED -> waitsForDisk = false;
             case TICK -> onTick();
             case READ -> read();
             case WRITE -> write();

@@ -45,11 +45,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -205,6 +207,24 @@ class SharePartitionTest {
         assertThat(waiting.join()).isEqualTo(ShareResponse.Done.OK);
         assertThat(acquire().ranges()).containsExactly(new AcquiredRange(0, 2, 2));
         await().until(() -> metrics.delayed.sum() == 0);
+    }
+
+    @Test
+    void oldRecordsAreLoadedByAnotherThreadAndAReleaseDoesNotOvertakeTheirFetch() throws InterruptedException {
+        submit(ShareRequest.Acquire.nothing(KEY)).join();
+        BlockingQueue<Runnable> loads = new LinkedBlockingQueue<>();
+        background = loads::add;
+        nowMs.addAndGet(20_000);
+        var fetched = submit(new ShareRequest.Acquire(KEY, OWNER, 10, 1 << 20, ShareRequest.GROUP_LOCK));
+        var released = submit(new ShareRequest.Release(KEY, OWNER));
+        await().until(() -> !loads.isEmpty());
+        assertThat(fetched).isNotDone();
+
+        loads.take().run();
+
+        assertThat(((ShareResponse.Acquired) fetched.join()).ranges()).containsExactly(ALL);
+        released.join();
+        assertThat(metrics.released.sum()).isEqualTo(ALL.size());
     }
 
     @Test
