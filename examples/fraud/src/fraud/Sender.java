@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+package fraud;
+
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.producer.Callback;

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+package fraud;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+package fraud;
+
 
 /**
  * When the records of a stream are due, in milliseconds from the start of the run. Records with negative numbers lie before the

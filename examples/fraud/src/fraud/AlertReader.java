@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+package fraud;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;

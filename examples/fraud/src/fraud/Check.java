@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+package fraud;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,0 +1,3 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/** Sends logins and patterns, reads the alerts, and checks them. */
+package fraud;
