@@ -304,11 +304,15 @@ final class Replication {
         }
         answered = fetched;
         waitsForRoom &= fetched.answer() instanceof ReplicaMessage.Records;
-        long startBefore = store.view().logStartOffset();
+        LogView before = store.view();
         try {
             perform(core.receive(fetched.from(), fetched.answer()));
             LogView log = store.view();
-            if (log.logStartOffset() != startBefore) {
+            if (log.logEndOffset() < before.highWatermark() && core.role() == ReplicaCore.Role.FOLLOWER) {
+                // Readers that wait beyond the new end would skip the next records. A new term makes them ask again.
+                owner.follow(fetched.answer().epoch());
+            }
+            if (log.logStartOffset() != before.logStartOffset()) {
                 owner.logChanged();
             }
             if (fetched.answer() instanceof ReplicaMessage.Records records && core.isCaughtUp()) {

@@ -67,6 +67,20 @@ class CatchingUpTest {
         assertThat(following.hasCaughtUp()).isFalse();
     }
 
+    @Test
+    void itsReadersStartOverIfItTruncatesWhatTheyHaveSeen() throws Exception {
+        answerWithOneRecord(1, 0);
+
+        do {
+            var diverging = new ReplicaMessage.Diverging(EPOCH, fetch.number(), -1, 0, 0);
+            replica.tell(new PartitionCommand.FetchAnswered(LEADER, diverging, null, () -> {}));
+            fetch = PartitionRig.next(fetches);
+        } while (fetch.offset() > 0);
+
+        assertThat(PartitionRig.next(rig.follows).view().logEndOffset()).isZero();
+        assertThat(following.isClosed()).isTrue();
+    }
+
     /** An idle leader would never answer otherwise, and the node would never be ready. */
     @Test
     void itAsksAgainIfTheAnswerCameWhileItHadNoLeader() throws Exception {
