@@ -18,6 +18,7 @@ import io.sluice.log.batch.Batch;
 import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.epoch.LeaderEpochHistory;
+import io.sluice.log.repair.SegmentCheck;
 import io.sluice.log.segment.SegmentFiles;
 import io.sluice.log.segment.SegmentList;
 import java.io.IOException;
@@ -175,6 +176,67 @@ class ChangedHeadersTest {
         open();
 
         assertThat(log.view().logEndOffset()).isEqualTo(end);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void anIntactLastBatchSurvivesRaisedOffsetsBeforeIt(int intact) throws IOException {
+        copy(1, LongStream.rangeClosed(0, intact).toArray());
+        for (int batch = 0; batch < intact; batch++) {
+            change(batch, (1 << 24) >> (4 * batch), 1);
+        }
+
+        open();
+
+        assertThat(log.view().logEndOffset()).isEqualTo(intact + 1);
+        assertThat(log.view().damage()).extracting(Damage::to).containsExactly((long) intact);
+    }
+
+    @Test
+    void aRaisedOffsetIsNotBelievedInTheLifeAfterATornHistory() throws IOException {
+        copy(1, 0);
+        disk.damage(Path.of("leader-epochs"), new byte[5]);
+        open();
+        copy(1, 1);
+        change(1, 3, 1);
+
+        open();
+
+        assertThat(log.view().logEndOffset()).isOne();
+        assertThat(log.mayHaveLostEnd()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
+    void aRaisedEpochIsFoundAfterACleanStopAndAPowerLoss(int seed) throws IOException {
+        copy(1, 0, 1);
+        log.close();
+        disk.losePower(new SplittableRandom(seed));
+        change(1, 1, 9);
+        open();
+
+        SegmentCheck check = log.planCheck(0);
+        check.run(bytes -> {});
+        log.recordCheck(check);
+
+        assertThat(log.view().damage()).extracting(Damage::from).containsExactly(1L);
+    }
+
+    @Test
+    void bytesBeyondTheEndAreCutOffIfTheLastListedBatchIsDamagedToo() throws IOException {
+        copy(1, 0);
+        log.close();
+        int listedBytes = disk.readWhole(SEGMENT).remaining();
+        open();
+        copy(1, 1);
+        change(0, 0, 9);
+        change(1, 1, 9);
+
+        open();
+
+        assertThat(log.view().logEndOffset()).isOne();
+        assertThat(log.mayHaveLostEnd()).isTrue();
+        assertThat(disk.readWhole(SEGMENT).remaining()).isEqualTo(listedBytes);
     }
 
     private void copy(int epoch, long... offsets) throws IOException {

@@ -70,8 +70,20 @@ public final class LogWriter {
             durability.fileMade(); // The process that made these segments may have died before it forced the folder.
         }
         continueWith(recovered.replay());
-        if (recovered.listed().isEmpty() && segments.damage().isEmpty()) {
+        if (checkpoints.hasInexactTail()) {
+            makeEpochsExact();
+        } else if (recovered.listed().isEmpty() && segments.damage().isEmpty()) {
             listInBackground();
+        }
+    }
+
+    /** Otherwise the next recovery would believe a changed offset in the batches that are written from now on. */
+    private void makeEpochsExact() throws IOException {
+        try {
+            planList().run();
+            checkpoints.storeExact(logEndOffset);
+        } catch (DiskFullException full) {
+            LOG.debug("{}: no space to store the epochs; the next flush does it", folder.path());
         }
     }
 

@@ -72,6 +72,18 @@ public final class Checkpoints {
         forcing = null;
     }
 
+    /** Whether recovery must believe the offsets and epochs of new batches until the log is forced. */
+    public boolean hasInexactTail() {
+        return exactFrom > recoveryPoint;
+    }
+
+    /** The whole log is forced and listed. When this returns, the history on disk is exact. */
+    public void storeExact(long logEndOffset) throws IOException {
+        forcedUpTo(logEndOffset);
+        markChanged();
+        storeEpochs();
+    }
+
     private boolean isExact() {
         return exactFrom <= recoveryPoint && epochs.lastEpoch() >= 0;
     }

@@ -201,7 +201,7 @@ public final class Durability {
         }
         synchronized (list) {
             SegmentList.Content stored = list.read();
-            // A shutdown does not force the list of a single segment.
+            // Earlier versions did not force the list of a single segment at a shutdown.
             boolean forced = stored.hasAllGaps() && stored.extents().size() > 1 && first < stored.endOffset();
             if (!forced) {
                 list.update(new SegmentList.Content(stored.extents(), stored.epochs(), true));
@@ -253,7 +253,7 @@ public final class Durability {
     /** Everything is forced, and this list is the last. */
     public void closeWith(List<Extent> extents) throws IOException {
         close();
-        list.updateQuickly(new SegmentList.Content(extents, checkpoints.epochs(), true));
+        list.store(new SegmentList.Content(extents, checkpoints.epochs(), true));
     }
 
     /** No list is written from now on: the folder may be deleted, or opened again. */

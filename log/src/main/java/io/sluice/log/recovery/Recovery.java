@@ -267,6 +267,14 @@ public final class Recovery {
             scan(i, Long.MAX_VALUE);
             return;
         }
+        int listedBytes = log.listed().sizeBytes();
+        if (last && tail != null && tail.start() < listedBytes && listedBytes < log.fileBytes()) {
+            // The log will end where the list does, so the bytes after that belong to no offset.
+            mayHaveLostEnd = true;
+            truncate(i, listedBytes, log.listed().endOffset(), tail.cause());
+            scan(i, limit);
+            return;
+        }
         long end = last ? Math.max(found.endOffset(), log.listed().endOffset()) : limit;
         if (last && tail != null) {
             end = Math.max(log.listed().endOffset(), tail.from() + 1);
@@ -359,24 +367,27 @@ public final class Recovery {
             files.forceDirectory(path);
             mayHaveLostEnd = true;
         }
-        if (tail == null) {
-            return;
+        if (tail != null) {
+            truncate(torn, tail.start(), tail.from(), tail.cause());
+            // A killed process leaves only the first part of a batch, which nobody has acknowledged.
+            mayHaveLostEnd |= !found.cutShort();
         }
-        FoundSegment log = logs.get(torn);
+    }
+
+    private void truncate(int i, int sizeBytes, long end, String cause) throws IOException {
+        FoundSegment log = logs.get(i);
         Path file = fileOf(log.baseOffset());
         LOG.warn(
                 "{}: truncated from {} to {} bytes, the log now ends at offset {}: {}",
                 file,
                 log.fileBytes(),
-                tail.start(),
-                tail.from(),
-                tail.cause());
+                sizeBytes,
+                end,
+                cause);
         try (LogFile open = files.open(file)) {
-            open.truncate(tail.start());
+            open.truncate(sizeBytes);
         }
-        logs.set(torn, new FoundSegment(tail.start(), log.listed(), true));
-        // A killed process leaves only the first part of a batch, which nobody has acknowledged.
-        mayHaveLostEnd |= !found.cutShort();
+        logs.set(i, new FoundSegment(sizeBytes, log.listed(), true));
     }
 
     private void learn(Findings.EpochRun run) {

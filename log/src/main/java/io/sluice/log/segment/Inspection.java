@@ -121,13 +121,12 @@ public final class Inspection {
         window = new FileWindow(
                 file, file == null ? 0 : (int) Math.min(size, file.size()), expected.sizeBytes(), throttle);
         for (int position = 0; position < size; ) {
-            long offset = last().to();
             Fault fault = take(position, Verdict.UNKNOWN);
             if (fault == null) {
                 position = pending.end();
             } else {
                 skipped(fault);
-                position = resumeAfter(position, offset);
+                position = resumeAfter(position, fault);
             }
         }
         if (pending != null && pending.end() < size && pending.to() == offsetLimit) {
@@ -282,13 +281,24 @@ public final class Inspection {
     }
 
     /** Takes the next intact batch, and returns its end. */
-    private int resumeAfter(int damaged, long offset) throws IOException {
+    private int resumeAfter(int damaged, Fault fault) throws IOException {
+        // The hole begins before this batch if the one before it was rejected too.
+        Seen intact = last();
+        SkippedHeaders skipped = new SkippedHeaders(
+                window, intact.end(), intact.to(), expected.isDense() && intact.end() < expected.sizeBytes());
+        // Where no gap was written, counting tells which of two batches that disagree has the wrong offset.
+        if (fault == Fault.OFFSET
+                && intact.end() < damaged
+                && intact.end() >= expected.sizeBytes()
+                && intact.to() >= gaplessFrom
+                && skipped.judge(damaged, window.header(damaged, true).baseOffset()) == Verdict.CONFIRMED
+                && take(damaged, Verdict.CONFIRMED) == null) {
+            return pending.end();
+        }
         boolean torn = looksTorn(damaged);
         // If the length is right, the records are not searched: a value may look like a batch.
         long first =
                 hasRightLength(damaged) ? damaged + window.header(damaged, true).sizeInBytes() : damaged + 1L;
-        SkippedHeaders skipped =
-                new SkippedHeaders(window, damaged, offset, expected.isDense() && damaged < expected.sizeBytes());
         for (long position = first; position <= window.size() - BatchHeader.SIZE; position++) {
             Batch header = window.header(position, true);
             if (!isPlausible(header) || header.baseOffset() < accepted.to() || header.baseOffset() >= offsetLimit) {

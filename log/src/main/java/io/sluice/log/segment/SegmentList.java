@@ -114,10 +114,14 @@ public final class SegmentList {
         files.replace(draft, path);
     }
 
-    /** The same for a shutdown, which does not wait for the disk if the log is one intact segment. A power loss may then leave no list. */
-    public void updateQuickly(Content list) throws IOException {
-        files.writeAtomically(
-                path, encode(list), list.hasDamage() || list.extents().size() > 1);
+    /** The list is on disk when this returns. Most logs are listed already at a shutdown, and need no new file. */
+    public void store(Content list) throws IOException {
+        ByteBuffer content = encode(list);
+        if (content.equals(files.readWhole(path))) {
+            files.forceDirectory(path.getParent());
+        } else {
+            files.writeAtomically(path, content, true);
+        }
     }
 
     /**

@@ -142,9 +142,10 @@ class SegmentGapsTest {
     void aStoredLogEndsBeforeItsLostSegment() throws IOException {
         Replica whole = new Replica(stored("list-version-3.zip"), COMPACTED);
         assertThat(whole.served()).containsOnlyKeys(0L, 10L, 20L, 30L, 40L, 50L);
-        whole.files.delete(whole.segments().get(1));
+        MemoryFiles files = stored("list-version-3.zip");
+        files.delete(whole.segments().get(1));
 
-        Replica replica = whole.copy();
+        Replica replica = new Replica(files, COMPACTED);
 
         assertThat(replica.served()).containsOnlyKeys(0L, 10L);
         assertThat(replica.log.mayHaveLostEnd()).isTrue();

@@ -112,7 +112,11 @@ class RepairSimulationTest {
         "124837, a truncation within the batch after unnoticed damage",
         "166156, a truncation within the batch after a wrong CRC",
         "174813, two unlisted offsets in a row that are raised alike",
-        "17163, a lost marker while two transactions are open"
+        "17163, a lost marker while two transactions are open",
+        "122072, a damaged last listed batch before one whose epoch a power loss has taken",
+        "134710, changed epochs and a power loss after a clean stop",
+        "138549, a raised offset in the last batch in the life after a torn history",
+        "170971, an intact last batch after two different raised offsets"
     })
     void rareDamageIsRepaired(long seed, String damage) {
         assertThatCode(() -> run(seed, RepairMistake.NONE, null)).as(damage).doesNotThrowAnyException();
