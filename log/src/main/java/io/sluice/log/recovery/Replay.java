@@ -152,6 +152,12 @@ public final class Replay {
         // If a file without intact batches is lost, no check finds new damage.
         if (damagedBytes < segment.sizeBytes()) {
             segment.visit(from, (buffer, at, position) -> {
+                // In a segment with gaps, no later header contradicts a raised offset of the last batch.
+                if (BatchHeader.lastOffset(buffer, at) >= segment.endOffset()) {
+                    throw new LogCorruptException(
+                            segment.path() + ": the batch at position " + position + " ends beyond its segment",
+                            segment.baseOffset());
+                }
                 passHoles(segment, position);
                 apply(buffer, at);
             });

@@ -232,7 +232,7 @@ public final class Inspection {
 
     /** After a hole, the last intact batch does not tell which offset must follow. */
     private boolean isMisplaced(Seen batch, Verdict ofHole) throws IOException {
-        if (batch.end() > expected.sizeBytes() || !expected.hasFingerprint()) {
+        if (batch.end() > expected.sizeBytes()) {
             return false;
         }
         if (!expected.isDense()) {

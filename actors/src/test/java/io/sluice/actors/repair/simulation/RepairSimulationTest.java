@@ -116,7 +116,9 @@ class RepairSimulationTest {
         "122072, a damaged last listed batch before one whose epoch a power loss has taken",
         "134710, changed epochs and a power loss after a clean stop",
         "138549, a raised offset in the last batch in the life after a torn history",
-        "170971, an intact last batch after two different raised offsets"
+        "170971, an intact last batch after two different raised offsets",
+        "202194, a raised offset of a marker at the end of a segment with a gap",
+        "215831, a raised offset in the last batch of a listed segment without a fingerprint"
     })
     void rareDamageIsRepaired(long seed, String damage) {
         assertThatCode(() -> run(seed, RepairMistake.NONE, null)).as(damage).doesNotThrowAnyException();
