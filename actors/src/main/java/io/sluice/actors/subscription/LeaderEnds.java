@@ -57,6 +57,28 @@ final class LeaderEnds {
         });
     }
 
+    /**
+     * The result of a read at an offset that a follower has not reached. Only the leader can tell a follower that lags from a log that has become shorter.
+     */
+    CompletionStage<PartitionRead> check(SubscribedPartition partition, Isolation isolation, long offset) {
+        ReplicaKey key = new ReplicaKey(partition.topicId(), partition.name().partition());
+        int leader = directory.leader(key.topicId(), key.partition()).broker();
+        if (leader == SubscriptionException.NO_BROKER) {
+            return CompletableFuture.completedFuture(PartitionRead.Moved.INSTANCE);
+        }
+        // Only a read of some bytes makes the leader confirm its epoch before it denies an offset.
+        return remote.ask(leader, new RemoteLogs.Read(key, isolation.bound(), offset, 1))
+                .thenApply(answer -> {
+                    answer.release().run();
+                    if (offset <= answer.logEndOffset()) {
+                        return PartitionRead.Batches.NOTHING_NEW;
+                    }
+                    return answer.error() == ErrorCode.OFFSET_OUT_OF_RANGE
+                            ? new PartitionRead.BeyondEnd(answer.logEndOffset())
+                            : PartitionRead.Moved.INSTANCE;
+                });
+    }
+
     /** Completes with null if nobody knows now. */
     private CompletableFuture<Long> ask(SubscribedPartition partition, Isolation isolation) {
         ReplicaKey key = new ReplicaKey(partition.topicId(), partition.name().partition());

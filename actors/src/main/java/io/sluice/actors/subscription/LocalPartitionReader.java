@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.LongFunction;
 
 /** Reads a replica of this node through its published view. */
 final class LocalPartitionReader implements PartitionReader {
@@ -22,17 +23,23 @@ final class LocalPartitionReader implements PartitionReader {
     private final Executor blocking;
     private final Executor coldReads;
     private final SharedBatches.Readers shared;
+    private final LongFunction<CompletionStage<PartitionRead>> leader;
     private volatile Wakeups wakeups;
     private volatile boolean left;
 
-    /** @param coldReads takes the reads that may wait for the disk, so that they hold up no reader of new records */
+    /**
+     * @param coldReads takes the reads that may wait for the disk, so that they hold up no reader of new records
+     * @param leader see {@link LeaderEnds#check}
+     */
     LocalPartitionReader(
             PartitionHandle handle,
             Isolation isolation,
             BatchDecoder decoder,
             Executor blocking,
             Executor coldReads,
-            SharedBatches shared) {
+            SharedBatches shared,
+            LongFunction<CompletionStage<PartitionRead>> leader) {
+        this.leader = leader;
         this.handle = handle;
         this.isolation = isolation;
         this.decoder = decoder;
@@ -84,7 +91,7 @@ final class LocalPartitionReader implements PartitionReader {
         Wakeups rounds = wakeups();
         PartitionRead known = withoutDisk(offset, maxBytes, rounds);
         if (known instanceof PartitionRead.BeyondEnd) {
-            return unlessALaterLeaderHasIt(known);
+            return handle.leads() ? unlessALaterLeaderHasIt(known) : leader.apply(offset);
         } else if (known != null) {
             return CompletableFuture.completedFuture(known);
         }
@@ -147,8 +154,8 @@ final class LocalPartitionReader implements PartitionReader {
         }
         long end = endOf(view);
         if (offset >= end) {
-            // A follower may not know yet what its leader has committed.
-            boolean unknown = handle.leads() && offset > view.logEndOffset();
+            // A follower may still have to truncate what is not committed.
+            boolean unknown = offset > (handle.leads() ? view.logEndOffset() : view.highWatermark());
             return unknown ? new PartitionRead.BeyondEnd(view.logEndOffset()) : PartitionRead.Batches.NOTHING_NEW;
         }
         long shown = rounds.shown(end);

@@ -174,7 +174,14 @@ public final class SubscriptionEngine implements Subscriptions {
                         partition,
                         isolation,
                         handle,
-                        () -> new LocalPartitionReader(handle, isolation, decoder, blocking, coldReads, shared),
+                        () -> new LocalPartitionReader(
+                                handle,
+                                isolation,
+                                decoder,
+                                blocking,
+                                coldReads,
+                                shared,
+                                offset -> ends.check(partition, isolation, offset)),
                         () -> isolation.endOf(handle.view()));
     }
 

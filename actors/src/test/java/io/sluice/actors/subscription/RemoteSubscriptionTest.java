@@ -473,4 +473,42 @@ class RemoteSubscriptionTest implements PartitionDirectory, RemoteLogs {
             assertThat(subscriber.values(2)).containsExactly("a", "b");
         }
     }
+
+    @Test
+    void aSubscriberThatReturnsToAFollowerOfAShorterLogMissesNothing(@TempDir Path replica) throws Exception {
+        try (LogRig here = new LogRig(replica, 1)) {
+            // Given
+            there.append(0, "a", "b");
+            here.append(0, "a", "b");
+            followIn(here);
+
+            // When
+            Subscriber returns = subscribe(StartPosition.resumed(positions(9)));
+            Subscriber asks = subscribe(new StartPosition.Offsets(positions(9), StartPosition.latest()));
+
+            // Then
+            assertThat(returns.values(2)).containsExactly("a", "b");
+            assertThat(asks.failure().code()).isEqualTo(Code.OFFSET_OUT_OF_RANGE);
+        }
+    }
+
+    @Test
+    void aSubscriberWaitsForAFollowerThatOnlyLags(@TempDir Path replica) throws Exception {
+        try (LogRig here = new LogRig(replica, 1)) {
+            // Given a leader that does not answer at first
+            there.append(0, "a", "b", "c");
+            followIn(here);
+            AtomicInteger questions = new AtomicInteger();
+            broken = () -> questions.incrementAndGet() < 3;
+            Subscriber subscriber = subscribe(StartPosition.resumed(positions(2)));
+            assertThat(subscriber.isQuiet(1)).isTrue();
+            Awaitility.await().until(() -> reads.get() > 0);
+
+            // When
+            here.append(0, "a", "b", "c");
+
+            // Then
+            assertThat(subscriber.values(1)).containsExactly("c");
+        }
+    }
 }
