@@ -18,6 +18,7 @@ public record ServerProcess(long pid) {
     private static final int KERNEL_TICKS = 12;
     private static final double PAGE_MB = 4096 / 1048576.0;
     private static final Pattern RSS = Pattern.compile("VmRSS:\\s+(\\d+) kB");
+    private static final Pattern PEAK_RSS = Pattern.compile("VmHWM:\\s+(\\d+) kB");
     private static final Pattern TCP_PAGES = Pattern.compile("TCP: .* mem (\\d+)");
     /** The generations of the parallel and of the serial collector, and G1's heap. */
     private static final Pattern HEAP_USED = Pattern.compile(
@@ -40,6 +41,10 @@ public record ServerProcess(long pid) {
 
     public long rssBytes() {
         return found(RSS, read(Path.of("/proc/" + pid + "/status"))) * 1024;
+    }
+
+    public long peakRssBytes() {
+        return found(PEAK_RSS, read(Path.of("/proc/" + pid + "/status"))) * 1024;
     }
 
     /** What is on the heap now, garbage included. */

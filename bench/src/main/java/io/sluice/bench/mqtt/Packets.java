@@ -5,16 +5,16 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /** Builds the packets of MQTT 3.1.1 that a client sends. */
-final class Packets {
+public final class Packets {
     static final int CONNECT = 1;
-    static final int CONNACK = 2;
-    static final int PUBLISH = 3;
-    static final int PUBACK = 4;
+    public static final int CONNACK = 2;
+    public static final int PUBLISH = 3;
+    public static final int PUBACK = 4;
     static final int PUBREC = 5;
     static final int PUBREL = 6;
     static final int PUBCOMP = 7;
     static final int SUBSCRIBE = 8;
-    static final int SUBACK = 9;
+    public static final int SUBACK = 9;
     static final int PAYLOAD_BYTES = 200;
 
     private static final int PROTOCOL_LEVEL = 4;
@@ -25,7 +25,7 @@ final class Packets {
 
     private Packets() {}
 
-    static ByteBuffer connect(String clientId, boolean persistent) {
+    public static ByteBuffer connect(String clientId, boolean persistent) {
         ByteBuffer packet = text(header(CONNECT, 0, 12 + clientId.length()), "MQTT")
                 .put((byte) PROTOCOL_LEVEL)
                 .put((byte) (persistent ? 0 : CLEAN_SESSION))
@@ -33,7 +33,7 @@ final class Packets {
         return text(packet, clientId).flip();
     }
 
-    static ByteBuffer subscribe(String filter, int qos) {
+    public static ByteBuffer subscribe(String filter, int qos) {
         return text(header(SUBSCRIBE, 2, 5 + filter.length()).putShort((short) 1), filter)
                 .put((byte) qos)
                 .flip();
@@ -48,7 +48,7 @@ final class Packets {
                 .rewind();
     }
 
-    static ByteBuffer acknowledgement(int type, int packetId) {
+    public static ByteBuffer acknowledgement(int type, int packetId) {
         return header(type, type == PUBREL ? 2 : 0, 2)
                 .putShort((short) packetId)
                 .flip();

@@ -28,7 +28,7 @@ public final class WebSocket implements AutoCloseable {
     }
 
     public static final int TEXT = 1;
-    static final int BINARY = 2;
+    public static final int BINARY = 2;
     private static final int CLOSE = 8;
     private static final int PING = 9;
     private static final int PONG = 10;

@@ -42,7 +42,7 @@ public final class WebSocketLoop implements AutoCloseable {
     }
 
     /** Throws what has ended the thread. */
-    void check() {
+    public void check() {
         if (failure != null) {
             throw new IllegalStateException("the sockets' thread failed", failure);
         }

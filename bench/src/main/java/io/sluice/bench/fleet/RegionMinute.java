@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.bench.fleet;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import fleet.Position;
+
+/** A row of the query in {@code fleet.sql}. */
+public record RegionMinute(
+        String region, long since, long positions, @JsonProperty("speed_sum") long speedSum, long metres) {
+    private static final long MINUTE_MS = 60_000;
+
+    static RegionMinute of(Position position) {
+        long since = position.ts() - position.ts() % MINUTE_MS;
+        return new RegionMinute(position.region(), since, 1, position.speed(), position.metres());
+    }
+
+    RegionMinute plus(RegionMinute other) {
+        return new RegionMinute(
+                region, since, positions + other.positions, speedSum + other.speedSum, metres + other.metres);
+    }
+
+    String key() {
+        return region + " " + since;
+    }
+}
