@@ -6,7 +6,7 @@
 #                       [--per-connection N] [--segment BYTES] [--commit MS] [--out DIR]
 #   --what            steady: Sluice alone, for a long time; stack: both, and the ratios
 #   --brokers         the sides of stack
-#   --trucks          each sends every two seconds (steady 50000, stack 20000)
+#   --trucks          each sends every two seconds (steady 50000, stack 10000)
 #   --warmup          seconds of load before the measurement (steady 60, stack 120)
 #   --seconds         of measured load (steady 1800, stack 180)
 #   --interval        seconds between two lines (30)
@@ -192,7 +192,7 @@ END
 for part in $what; do
   case $part in
   steady) broker=sluice; measure 50000 60 1800 ;;
-  stack) for broker in $brokers; do measure 20000 120 180; done; ratios ;;
+  stack) for broker in $brokers; do measure 10000 120 180; done; ratios ;;
   esac
 done
 echo "figures in $out" >&2

@@ -25,11 +25,11 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 
 /**
  * Drives the example's trucks against servers that run, prints figures for each interval, and audits the outputs. Only
- * a run that passes prints the last line, which has the figures of all intervals after the warm-up.
+ * a run whose outputs are right prints the last line, which has the figures of all intervals after the warm-up.
  */
 public final class FleetLoad {
     private static final int SEED = 1;
-    private static final long CATCH_UP_MS = 120_000;
+    private static final long STALL_MS = 60_000;
     /** Servers whose outputs are this far behind when the trucks stop have not held the rate. */
     private static final long LAG_MAX_MS = 10_000;
     /** With this many segments' worth of records, each of the four partitions has closed one long ago. */
@@ -82,7 +82,8 @@ public final class FleetLoad {
             Usage end = follow("interval", warmup, warmup + seconds, interval);
             Figures total = total(warm, end);
             audit(drive, total);
-            total.print();
+            total.with("last_lag_ms", lastLagMs).print();
+            require(lastLagMs <= LAG_MAX_MS, "the outputs are right, but the servers have not held the rate");
         } finally {
             drive.destroyForcibly();
         }
@@ -177,11 +178,10 @@ public final class FleetLoad {
         require(audit.surplus() == 0, "the log has " + audit.surplus() + " more records than were acknowledged");
         long segments = received.positions() * RECORD_BYTES / options.number("segment", 0);
         require(archived > 0 || segments < SEGMENTS_FOR_ARCHIVE, "the archive is empty");
-        require(lastLagMs <= LAG_MAX_MS, "the outputs are right, but were " + lastLagMs + " ms behind: use fewer trucks");
         total.with("positions", received.positions()).with("archived", archived).with("only_archived", onlyArchived);
     }
 
-    /** If an output does not catch up, the audit says what it lacks. */
+    /** If the outputs stop catching up, the audit says what it lacks. */
     private void awaitOutputs(List<String> acknowledged) throws IOException, InterruptedException {
         long positions = 0;
         long lastSeqs = 0;
@@ -190,13 +190,16 @@ public final class FleetLoad {
             positions += Long.parseLong(fields[2]);
             lastSeqs += Long.parseLong(fields[1]) + Long.parseLong(fields[2]) - 1;
         }
-        long limit = System.currentTimeMillis() + CATCH_UP_MS;
-        while (System.currentTimeMillis() < limit
-                && (page.positions() < positions
-                        || summed() < positions
-                        || Long.parseLong(outputs.query("SELECT coalesce(sum(seq), 0) FROM trucks")) < lastSeqs)) {
-            page.check();
+        long limit = Long.MAX_VALUE;
+        for (long missing = Long.MAX_VALUE; missing > 0 && System.currentTimeMillis() < limit; ) {
             TimeUnit.MILLISECONDS.sleep(500);
+            page.check();
+            long before = missing;
+            long seqs = Long.parseLong(outputs.query("SELECT coalesce(sum(seq), 0) FROM trucks"));
+            missing = Math.max(0, positions - page.positions())
+                    + Math.max(0, positions - summed())
+                    + Math.max(0, lastSeqs - seqs);
+            limit = missing < before ? System.currentTimeMillis() + STALL_MS : limit;
         }
     }
 
