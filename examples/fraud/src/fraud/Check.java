@@ -58,8 +58,8 @@ final class Check {
 
     private long count(List<Alert> alerts, long loginLaterMs) {
         return alerts.stream()
-                .filter(alert -> input.logins().time(alert.login())
-                        == input.patterns().time(alert.pattern()) + loginLaterMs)
+                .filter(alert ->
+                        input.logins().time(alert.login()) == input.patterns().time(alert.pattern()) + loginLaterMs)
                 .count();
     }
 

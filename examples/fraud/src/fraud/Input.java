@@ -48,7 +48,9 @@ record Input(long seed, Schedule logins, Schedule patterns) {
     List<Alert> alerts(long endMs) {
         Map<String, List<Long>> byAddress = new HashMap<>();
         for (long pattern = patterns.first(BEGIN_MS); pattern < patterns.first(endMs); pattern++) {
-            byAddress.computeIfAbsent(patternAddress(pattern), address -> new ArrayList<>()).add(pattern);
+            byAddress
+                    .computeIfAbsent(patternAddress(pattern), address -> new ArrayList<>())
+                    .add(pattern);
         }
         List<Alert> alerts = new ArrayList<>();
         for (long login = logins.first(BEGIN_MS); login < logins.first(endMs); login++) {

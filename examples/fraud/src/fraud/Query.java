@@ -36,7 +36,9 @@ record Query(String http) {
             if (state.equals("running") && query.path("lag").asLong(1) == 0) {
                 return;
             }
-            if (state.equals("paused") || state.equals("stopped") || Instant.now().isAfter(end)) {
+            if (state.equals("paused")
+                    || state.equals("stopped")
+                    || Instant.now().isAfter(end)) {
                 throw new IllegalStateException("The query does not catch up: " + query);
             }
             // Each question costs the SQL process CPU.

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package fraud;
 
-
 /**
  * When the records of a stream are due, in milliseconds from the start of the run. Records with negative numbers lie before the
  * start. They are sent at once, so there is at most one for each millisecond.

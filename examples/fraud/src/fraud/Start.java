@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package fraud;
 
-
 /** The moment from which a run counts its times, by the clock and by {@link System#nanoTime}. */
 record Start(long epochMs, long nanos) {
     static Start in(long ms) {

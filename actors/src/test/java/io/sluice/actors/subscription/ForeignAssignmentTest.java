@@ -44,7 +44,13 @@ class ForeignAssignmentTest implements GroupAccess {
     void aTopicThatTheMemberDidNotNameIsIgnored(@TempDir Path folder) throws Exception {
         try (LogRig log = new LogRig(folder, 1)) {
             var engine = new SubscriptionEngine(
-                    log, RemoteLogs.NONE, this, SubscriptionSettings.DEFAULTS, new SubscriptionMeters(), log.reads, log.reads);
+                    log,
+                    RemoteLogs.NONE,
+                    this,
+                    SubscriptionSettings.DEFAULTS,
+                    new SubscriptionMeters(),
+                    log.reads,
+                    log.reads);
 
             engine.subscribe(SubscriptionRequest.of(
                             new StartPosition.Group("g", StartPosition.earliest(), false, "test"), "orders"))

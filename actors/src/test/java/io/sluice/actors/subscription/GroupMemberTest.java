@@ -60,7 +60,13 @@ class GroupMemberTest implements GroupAccess {
 
     private Subscriber join(LogRig log, boolean autoCommit) {
         var engine = new SubscriptionEngine(
-                log, RemoteLogs.NONE, this, SubscriptionSettings.DEFAULTS, new SubscriptionMeters(), log.reads, log.reads);
+                log,
+                RemoteLogs.NONE,
+                this,
+                SubscriptionSettings.DEFAULTS,
+                new SubscriptionMeters(),
+                log.reads,
+                log.reads);
         var group = new StartPosition.Group("g", LogRig.EARLIEST, autoCommit, "test");
         return new Subscriber(engine.subscribe(LogRig.all(group)), log.kit.system());
     }

@@ -39,7 +39,8 @@ public final class Aggregate {
                 .windowedBy(TimeWindows.ofSizeAndGrace(MINUTE, Duration.ofHours(1)))
                 .reduce(
                         RegionMinute::plus,
-                        Materialized.as(Stores.persistentTimestampedWindowStore("sums", Duration.ofDays(1), MINUTE, false)))
+                        Materialized.as(
+                                Stores.persistentTimestampedWindowStore("sums", Duration.ofDays(1), MINUTE, false)))
                 .toStream()
                 .to(
                         Outputs.SUMS,

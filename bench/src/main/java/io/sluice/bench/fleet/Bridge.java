@@ -42,8 +42,8 @@ public final class Bridge {
             Subscription subscription = new Subscription(
                     1,
                     () -> System.out.println("subscribed"),
-                    (truck, packetId, payload) -> pending.add(
-                            new Pending(packetId, producer.send(new ProducerRecord<>(Outputs.POSITIONS, truck, payload)))));
+                    (truck, packetId, payload) -> pending.add(new Pending(
+                            packetId, producer.send(new ProducerRecord<>(Outputs.POSITIONS, truck, payload)))));
             out.write(subscription.request("bridge"));
             Thread acknowledger = new Thread(() -> acknowledge(pending, new BufferedOutputStream(out)));
             acknowledger.setDaemon(true);
@@ -65,7 +65,8 @@ public final class Bridge {
             while (true) {
                 Pending message = pending.take();
                 message.stored().get();
-                out.write(Packets.acknowledgement(Packets.PUBACK, message.packetId()).array());
+                out.write(Packets.acknowledgement(Packets.PUBACK, message.packetId())
+                        .array());
                 Pending next = pending.peek();
                 if (next == null || !next.stored().isDone()) {
                     out.flush();

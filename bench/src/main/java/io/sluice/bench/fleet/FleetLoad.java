@@ -90,7 +90,8 @@ public final class FleetLoad {
     }
 
     private Process startTrucks(int seconds) throws IOException {
-        List<String> command = new ArrayList<>(List.of(options.text("launch"), "Trucks", "--report", report.toString()));
+        List<String> command =
+                new ArrayList<>(List.of(options.text("launch"), "Trucks", "--report", report.toString()));
         command.addAll(List.of("--trucks", "" + trucks, "--seed", "" + SEED, "--duration", "" + seconds));
         command.addAll(List.of(options.text("drive").split(" ", -1)));
         Process drive = new ProcessBuilder(command)

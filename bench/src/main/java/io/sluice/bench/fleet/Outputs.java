@@ -47,7 +47,8 @@ public final class Outputs implements AutoCloseable {
             readToEnd(
                     consumer,
                     record -> audit.addRecord(
-                            new String(record.key(), StandardCharsets.UTF_8), Json.read(record.value(), Position.class)));
+                            new String(record.key(), StandardCharsets.UTF_8),
+                            Json.read(record.value(), Position.class)));
         }
     }
 
@@ -104,7 +105,8 @@ public final class Outputs implements AutoCloseable {
                 .toList();
     }
 
-    private static void readToEnd(KafkaConsumer<byte[], byte[]> consumer, Consumer<ConsumerRecord<byte[], byte[]>> each) {
+    private static void readToEnd(
+            KafkaConsumer<byte[], byte[]> consumer, Consumer<ConsumerRecord<byte[], byte[]>> each) {
         Map<TopicPartition, Long> ends = consumer.endOffsets(consumer.assignment());
         Instant progress = Instant.now();
         while (ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {

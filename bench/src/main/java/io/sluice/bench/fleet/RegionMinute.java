@@ -6,7 +6,11 @@ import fleet.Position;
 
 /** A row of the query in {@code fleet.sql}. */
 public record RegionMinute(
-        String region, long since, long positions, @JsonProperty("speed_sum") long speedSum, long metres) {
+        String region,
+        long since,
+        long positions,
+        @JsonProperty("speed_sum") long speedSum,
+        long metres) {
     private static final long MINUTE_MS = 60_000;
 
     static RegionMinute of(Position position) {

@@ -19,7 +19,8 @@ final class SluicePage extends Page {
     private static final int WINDOW_RECORDS = 20_000;
     private static final int WINDOW_BYTES = 4 << 20;
 
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final URI node;
     private final URI map;
     private int takenRecords;
@@ -42,12 +43,18 @@ final class SluicePage extends Page {
         send(
                 socket,
                 Map.of(
-                        "type", "subscribe",
-                        "id", "map",
-                        "topics", List.of(Outputs.POSITIONS),
-                        "value", "json",
-                        "fields", List.of("value"),
-                        "credit", Map.of("records", WINDOW_RECORDS, "bytes", WINDOW_BYTES)));
+                        "type",
+                        "subscribe",
+                        "id",
+                        "map",
+                        "topics",
+                        List.of(Outputs.POSITIONS),
+                        "value",
+                        "json",
+                        "fields",
+                        List.of("value"),
+                        "credit",
+                        Map.of("records", WINDOW_RECORDS, "bytes", WINDOW_BYTES)));
         return socket;
     }
 

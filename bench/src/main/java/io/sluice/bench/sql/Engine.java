@@ -79,7 +79,8 @@ interface Engine {
                             "-cp",
                             options.text("flink"),
                             "FlinkPeer")
-                    .redirectError(Path.of(options.text("out"), backend + ".log").toFile())
+                    .redirectError(
+                            Path.of(options.text("out"), backend + ".log").toFile())
                     .start();
             return new Flink(backend, peer, Script.read(options, "flink.sql"), options);
         }

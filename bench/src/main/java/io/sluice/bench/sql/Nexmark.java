@@ -118,7 +118,8 @@ public final class Nexmark {
         Map<String, Integer> surplus = new HashMap<>();
         expected.forEach(row -> surplus.merge(row, -1, Integer::sum));
         node.read(sink, record -> {
-            Long key = record.key() == null ? null : ByteBuffer.wrap(record.key()).getLong();
+            Long key =
+                    record.key() == null ? null : ByteBuffer.wrap(record.key()).getLong();
             String value = record.value() == null ? null : new String(record.value(), StandardCharsets.UTF_8);
             surplus.merge(key + " " + value, 1, Integer::sum);
         });

@@ -56,12 +56,11 @@ enum NexmarkQuery {
             case TABLE_JOIN -> {
                 Map<Long, TreeMap<Long, Person>> versions = site.persons.stream()
                         .collect(groupingBy(Person::id, toMap(Person::time, p -> p, (a, b) -> b, TreeMap::new)));
-                yield site.bids.stream()
-                        .flatMap(bid -> Stream.ofNullable(
-                                        versions.get(bid.bidder()).floorEntry(bid.time()))
-                                .map(Map.Entry::getValue)
-                                .filter(person -> person.region() < 10)
-                                .map(person -> joined(bid.bidder(), bid, "name", person.name())));
+                yield site.bids.stream().flatMap(bid -> Stream.ofNullable(
+                                versions.get(bid.bidder()).floorEntry(bid.time()))
+                        .map(Map.Entry::getValue)
+                        .filter(person -> person.region() < 10)
+                        .map(person -> joined(bid.bidder(), bid, "name", person.name())));
             }
         };
     }
@@ -69,7 +68,8 @@ enum NexmarkQuery {
     private static String window(List<Bid> bids) {
         long last = bids.stream().mapToLong(Bid::time).max().orElseThrow();
         long highest = bids.stream().mapToLong(Bid::price).max().orElseThrow();
-        return bids.get(0).auction() + " {\"ts\":" + last + ",\"bids\":" + bids.size() + ",\"highest\":" + highest + "}";
+        return bids.get(0).auction() + " {\"ts\":" + last + ",\"bids\":" + bids.size() + ",\"highest\":" + highest
+                + "}";
     }
 
     private static Stream<String> sessions(List<Bid> bids) {

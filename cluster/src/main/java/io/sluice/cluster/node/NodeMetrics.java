@@ -155,8 +155,7 @@ final class NodeMetrics {
                 "log.forces",
                 "times that a partition waited until its log was on disk (log.flush, flush.messages, flush.ms)",
                 meters.forces);
-        published.counter(
-                "log.cold.reads", "times that old records were loaded into the page cache", meters.coldReads);
+        published.counter("log.cold.reads", "times that old records were loaded into the page cache", meters.coldReads);
         published.gauge("log.cold.reads.active", "such loads that run now", meters.coldReadsActive::get);
         published.counter("log.compaction.bytes.read", "bytes read by compactions", meters.compactionBytesRead);
         published.counter(

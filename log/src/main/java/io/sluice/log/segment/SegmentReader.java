@@ -121,7 +121,8 @@ final class SegmentReader {
         if (entries != null) {
             return approximatePosition(entries, offset, size);
         }
-        double share = (double) (offset - segment.baseOffset()) / Math.max(1, segment.endOffset() - segment.baseOffset());
+        double share =
+                (double) (offset - segment.baseOffset()) / Math.max(1, segment.endOffset() - segment.baseOffset());
         return (int) (size * Math.max(0, Math.min(1, share)));
     }
 

@@ -30,7 +30,8 @@ final class TimeSearch {
             throws IOException {
         SegmentIndex.Snapshot index = segment.index();
         int start = Math.max(
-                index.position(index.floorByTime(timestampMs)), segment.reader().approximatePosition(index, fromOffset, size));
+                index.position(index.floorByTime(timestampMs)),
+                segment.reader().approximatePosition(index, fromOffset, size));
         SegmentHandle.OpenFile open = handle.acquire(false);
         try {
             HeaderReader header = HeaderReader.atEntry(open.file(), segment, index, index.floorByPosition(start), size);

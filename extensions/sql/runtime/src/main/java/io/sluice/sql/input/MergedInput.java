@@ -161,7 +161,9 @@ public final class MergedInput implements Input {
     }
 
     private boolean isCommitDue() {
-        return commits.untilDue(now()) == 0 && merge.hasCaughtUp() && watermark().equals(emitted);
+        return commits.untilDue(now()) == 0
+                && merge.hasCaughtUp()
+                && watermark().equals(emitted);
     }
 
     /** The query has done work that its next commit includes. */
