@@ -12,6 +12,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.TimeUnit;
 import java.util.Map;
 
 /** The query that writes the alerts, through the HTTP port of a node. */
@@ -42,7 +43,7 @@ record Query(String http) {
                 throw new IllegalStateException("The query does not catch up: " + query);
             }
             // Each question costs the SQL process CPU.
-            Thread.sleep(query.path("lag").asLong() > 100_000 ? 1_000 : 250);
+            TimeUnit.MILLISECONDS.sleep(query.path("lag").asLong() > 100_000 ? 1_000 : 250);
         }
     }
 

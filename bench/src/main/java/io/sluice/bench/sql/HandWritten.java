@@ -65,14 +65,14 @@ public final class HandWritten {
         }
     }
 
-    /** Those of a persistent query. The cache is Streams' own 10 MiB, which holds all keys. */
+    /** Those of a persistent query that is behind. The cache is Streams' own 10 MiB, which holds all keys. */
     private static StreamsConfig settings(Workload workload, String sink, Options options) {
         Map<String, Object> settings = new HashMap<>();
         settings.put("bootstrap.servers", options.text("bootstrap"));
         settings.put("application.id", sink);
         settings.put("state.dir", options.text("folder"));
         settings.put("processing.guarantee", StreamsConfig.EXACTLY_ONCE_V2);
-        settings.put("commit.interval.ms", workload.hasState() ? 1_000 : 100);
+        settings.put("commit.interval.ms", 1_000);
         settings.put("max.task.idle.ms", workload == Workload.JOIN ? 0 : -1);
         settings.put("producer.batch.size", 32 << 10);
         settings.put("consumer.fetch.max.bytes", 4 << 20);

@@ -27,8 +27,4 @@ enum Workload {
     String drop(String sink) {
         return "DROP " + kind + " " + sink;
     }
-
-    boolean hasState() {
-        return this == WINDOWS || this == JOIN;
-    }
 }

@@ -74,7 +74,7 @@ class ColdFetchTest extends FetchRig {
 
     @Test
     void aSlowPartitionDoesNotHoldBackTheOthers() throws Exception {
-        evict(0);
+        CompletableFuture<Void> unused = evict(0);
         evict(1).complete(null);
 
         FetchResponseData response = fetch(fromStart(0, 1).setMaxWaitMs(FOR_EVER_MS), BY_ID);
@@ -84,7 +84,7 @@ class ColdFetchTest extends FetchRig {
 
     @Test
     void pollsShareOneLoadAndCountTheirBytesOnce() throws Exception {
-        evict(0);
+        CompletableFuture<Void> unused = evict(0);
         int bytes = 0;
 
         for (int poll = 0; poll < 3; poll++) {
@@ -99,7 +99,7 @@ class ColdFetchTest extends FetchRig {
     void anErrorInASessionIsNotLostWhileAnotherPartitionIsLoaded() throws Exception {
         int session = fetch(request(BY_ID, 0, 0, new long[] {0, 1}, new long[] {1, 1}), BY_ID)
                 .sessionId();
-        evict(0);
+        CompletableFuture<Void> unused = evict(0);
         partitions.get(1).leaderEpoch = 2;
         FetchRequestData request = request(BY_ID, session, 1, new long[] {0, 0}, new long[] {1, 1});
         request.topics().get(0).partitions().get(1).setCurrentLeaderEpoch(1);
