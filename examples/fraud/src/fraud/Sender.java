@@ -62,7 +62,7 @@ final class Sender implements AutoCloseable {
     }
 
     private void send(String topic, long timestamp, String key, String value) {
-        producer.send(new ProducerRecord<>(topic, null, timestamp, key, value), acknowledged);
+        var unused = producer.send(new ProducerRecord<>(topic, null, timestamp, key, value), acknowledged);
     }
 
     @Override

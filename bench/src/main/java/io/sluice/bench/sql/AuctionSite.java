@@ -73,7 +73,7 @@ final class AuctionSite {
                 long id = people > 0 && oneInTen() ? recent(people) : people++;
                 persons.add(new Person(time, id, "Person " + i, random.nextInt(REGIONS)));
             } else if (i % 50 <= 3) {
-                long reserve = PRICE_MAX / 2 + random.nextInt(PRICE_MAX / 2);
+                long reserve = PRICE_MAX / 2L + random.nextInt(PRICE_MAX / 2);
                 auctions.add(new Auction(time, auctions.size(), recent(people), "Item " + i, reserve));
             } else {
                 long delay = oneInTen() ? random.nextInt(DELAY_MS_MAX) : 0;
