@@ -35,6 +35,12 @@ final class CachedBytes {
         current.loadedBlocks.set(from / BLOCK_BYTES, (to - 1) / BLOCK_BYTES + 1);
     }
 
+    /** What was loaded in both periods, which shows the pace of the readers. */
+    synchronized long loadedBytes(long nowMs) {
+        advance(nowMs);
+        return (long) (current.loadedBlocks.cardinality() + previous.loadedBlocks.cardinality()) * BLOCK_BYTES;
+    }
+
     synchronized void failed(long nowMs) {
         advance(nowMs);
         current.failed = true;

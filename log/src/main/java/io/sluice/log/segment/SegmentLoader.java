@@ -9,7 +9,10 @@ final class SegmentLoader {
     /** A reader that continues gets this many further reads loaded, so that most of its reads need no other thread. */
     private static final int READS_AHEAD = 3;
 
-    private static final int AHEAD_BYTES_MAX = 4 << 20;
+    /** A fast reader gets a quarter of what it has read lately, because a load costs more than a few cached megabytes. */
+    private static final int PACE_DIVISOR = 4;
+
+    private static final int AHEAD_BYTES_MAX = 16 << 20;
 
     private final Segment segment;
     private final SegmentHandle handle;
@@ -43,7 +46,8 @@ final class SegmentLoader {
             SegmentIndex.Snapshot index = segment.index();
             int start = segment.reader().approximatePosition(index, offset, size);
             boolean continues = cached.contains(start, start + 1, clock.millis());
-            long ahead = continues ? Math.min((long) READS_AHEAD * maxBytes, AHEAD_BYTES_MAX) : 0;
+            long wanted = Math.max((long) READS_AHEAD * maxBytes, cached.loadedBytes(clock.millis()) / PACE_DIVISOR);
+            long ahead = continues ? Math.min(wanted, AHEAD_BYTES_MAX) : 0;
             int from = blockStart(start);
             int last = blockStart(end(index, start, maxBytes + ahead, size) - 1);
             int to = (int) Math.min(size, (long) last + CachedBytes.BLOCK_BYTES);
