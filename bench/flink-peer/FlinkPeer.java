@@ -3,6 +3,8 @@ import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.apache.flink.api.common.JobStatus;
@@ -52,8 +54,15 @@ public class FlinkPeer {
             last = flink.executeSql(statement);
         }
         JobClient job = last.getJobClient().orElseThrow();
+        // Flink has no notice of a job's start, so this asks. The wait ends at once if the job fails.
+        CompletableFuture<?> ended = job.getJobExecutionResult();
         while (job.getJobStatus().get() != JobStatus.RUNNING) {
-            Thread.sleep(10);
+            try {
+                ended.get(10, TimeUnit.MILLISECONDS);
+                throw new IllegalStateException("The job has ended before it ran");
+            } catch (TimeoutException starting) {
+                continue;
+            }
         }
         return job;
     }
