@@ -8,8 +8,10 @@ import io.sluice.cluster.backup.job.BackupJob;
 import io.sluice.cluster.backup.job.BackupService;
 import io.sluice.deploy.registry.PatientRegistry;
 import io.sluice.deploy.testing.SluiceBroker;
+import io.sluice.registry.store.SavedSchemas;
 import io.sluice.testing.NodeSettings;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -46,6 +49,14 @@ record BackupStore(Path folder) {
                 .config("sluice.tier.upload.ms", "1")
                 .config("log.retention.check.interval.ms", "100");
         Stream.of(settings).map(pair -> pair.split("=", 2)).forEach(pair -> builder.config(pair[0], pair[1]));
+    }
+
+    void awaitSchemas(SluiceBroker broker, Predicate<SavedSchemas> condition) {
+        Path object =
+                folder.resolve("store/" + broker.broker().node().metadata().clusterId() + "/" + SavedSchemas.KEY);
+        await("the saved schemas")
+                .until(() -> Files.exists(object)
+                        && condition.test(SavedSchemas.decode(ByteBuffer.wrap(Files.readAllBytes(object)))));
     }
 
     /** Only while no broker runs. */

@@ -9,10 +9,8 @@ import io.sluice.actors.subscription.Isolation;
 import io.sluice.deploy.registry.PatientRegistry;
 import io.sluice.deploy.testing.SluiceBroker;
 import io.sluice.log.OffsetJumps;
-import io.sluice.registry.store.SavedSchemas;
 import io.sluice.registry.store.SchemasTopic;
 import io.sluice.testing.NodeSettings;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,10 +75,7 @@ class RestoredReadersIT {
             ask("PUT", "/mode/imported", "{'mode':'IMPORT'}", 200);
             register("imported", ",'id':" + IMPORTED);
             ask("PATCH", "/v1/topics/_schemas", "{'configs':{'sluice.schemas.owner':'other'}}", 200);
-            awaitSaved("schemas", "imported");
-            await("the owner is saved")
-                    .until(() -> SavedSchemas.decode(ByteBuffer.wrap(Files.readAllBytes(saved("schemas"))))
-                            .isForeign());
+            new BackupStore(folder).awaitSchemas(broker, saved -> saved.highestId() == IMPORTED && saved.isForeign());
         } finally {
             ThreeBrokers.stop(second);
         }
@@ -175,12 +170,8 @@ class RestoredReadersIT {
                 .body();
     }
 
-    private Path saved(String object) {
-        return folder.resolve("store/" + broker.broker().node().metadata().clusterId() + "/backup/" + object);
-    }
-
     private void awaitSaved(String object, String text) {
-        Path file = saved(object);
+        Path file = folder.resolve("store/" + broker.broker().node().metadata().clusterId() + "/backup/" + object);
         await(text + " is saved")
                 .until(() -> Files.exists(file)
                         && Files.readString(file, StandardCharsets.ISO_8859_1).contains(text));

@@ -28,7 +28,6 @@ import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.batch.Record;
 import io.sluice.log.batch.Records;
 import io.sluice.testing.Patience;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -73,9 +72,7 @@ class WholeRestoreIT {
             upload(first, "newer");
             REST.ask(first, "PUT", "/mode/imported", "{\"mode\":\"IMPORT\"}", 200);
             register(first, "imported", ",\"id\":" + IMPORTED);
-            Path schemas = folder.resolve("store/" + metadata(first).clusterId() + "/backup/schemas");
-            await().until(() -> Files.exists(schemas)
-                    && Files.readString(schemas, StandardCharsets.ISO_8859_1).contains("imported"));
+            store.awaitSchemas(first, saved -> saved.highestId() == IMPORTED);
         }
         assertThat(store.objectsWith("alice-the-user".getBytes(UTF_8))).isEmpty();
 
