@@ -386,6 +386,8 @@ public final class Recovery {
                 cause);
         try (LogFile open = files.open(file)) {
             open.truncate(sizeBytes);
+            // The next power loss would otherwise bring the bytes back, behind whatever is appended meanwhile.
+            open.force();
         }
         logs.set(i, new FoundSegment(sizeBytes, log.listed(), true));
     }

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
@@ -55,6 +56,13 @@ class CrashPropertyTest {
             disk = power ? disk.afterPowerLoss(random) : disk.afterProcessDeath();
             // Then
             world.checkAfter(disk, power, "seed " + seed + ", life " + life + (power ? ", power lost" : ", died"));
+        }
+    }
+
+    @Example
+    void whatRecoveryHasCutOffStaysGoneAfterAnotherPowerLoss() throws IOException {
+        for (long seed : new long[] {267, 2033, 3349}) {
+            whatWasPromisedIsThereAfterACrash(seed);
         }
     }
 
