@@ -158,7 +158,8 @@ start_kafka() {
   start_mosquitto
   jrun io.sluice.bench.load.TopicTool "$bootstrap" positions 4 1 remote.storage.enable=true retention.ms=220903200000 "${archive[@]}" &>"$data/topics.log"
   jrun io.sluice.bench.load.TopicTool "$bootstrap" region-minutes 1 1 cleanup.policy=compact &>>"$data/topics.log"
-  peer bridge io.sluice.bench.fleet.Bridge "bootstrap=$bootstrap" "mqtt=$((port + 3))"
+  peer bridge io.sluice.bench.fleet.Bridge "bootstrap=$bootstrap" "mqtt=$((port + 3))" \
+    "linger=$(sed -n 's/^sluice.mqtt.publish.linger.ms=//p' "$example/node.properties")"
   peer streams io.sluice.bench.fleet.Aggregate "bootstrap=$bootstrap" "folder=$data/streams" "commit=$commit"
   start_worker "$bootstrap"
   await grep -q subscribed "$data/bridge.log"

@@ -17,16 +17,21 @@ import io.sluice.mqtt.route.NodeRoutes;
 import io.sluice.mqtt.route.Routes;
 import io.sluice.mqtt.route.Target;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Writes the messages of all connections of a node, with one queue and one idempotent producer for each partition. */
 public final class NodePublisher implements Publisher {
+    static final String LINGER = "sluice.mqtt.publish.linger.ms";
+
     /** The session waits meanwhile, and its client sends the message again anyway. */
     private static final Duration ONCE_GIVE_UP_AFTER = Duration.ofSeconds(20);
 
@@ -34,6 +39,9 @@ public final class NodePublisher implements Publisher {
     private final ServiceContext context;
     private final NodeRoutes routes;
     private final WaitingWrites waiting;
+    private final Executor dispatcher;
+    private final InstantSource clock;
+    private final long lingerMs;
     private final Map<String, TopicQueues> topics = new ConcurrentHashMap<>();
 
     public NodePublisher(Node node, ServiceContext context, NodeRoutes routes) {
@@ -41,6 +49,9 @@ public final class NodePublisher implements Publisher {
         this.context = context;
         this.routes = routes;
         this.waiting = new WaitingWrites(node.settings().longValue(WaitingWrites.SETTING), context.meters());
+        this.dispatcher = context.system().executionContext();
+        this.clock = context.steadyClock();
+        this.lingerMs = node.settings().longValue(LINGER);
     }
 
     @Override
@@ -97,7 +108,14 @@ public final class NodePublisher implements Publisher {
     }
 
     private PartitionProducer producer(TopicInfo topic, int partition) {
-        return new PartitionProducer(node.producer(), topic, partition, context.system(), context.steadyClock());
+        return new PartitionProducer(node.producer(), topic, partition, context.system(), clock);
+    }
+
+    /** All partitions write at the same instants, so that one response brings a reader the records of them all. */
+    private void afterLinger(Runnable write) {
+        long delayMs = lingerMs - Math.floorMod(clock.millis(), lingerMs);
+        CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS, dispatcher)
+                .execute(write);
     }
 
     private static ProduceException deleted(String topic) {
@@ -159,7 +177,8 @@ public final class NodePublisher implements Publisher {
                                 name + "-" + partition,
                                 producer(topic, partition),
                                 waiting,
-                                context.system().executionContext()));
+                                dispatcher,
+                                lingerMs == 0 ? dispatcher : NodePublisher.this::afterLinger));
             }
             partitions.get(partition).add(write);
         }

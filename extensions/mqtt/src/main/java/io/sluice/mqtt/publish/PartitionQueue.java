@@ -14,7 +14,7 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gathers the writes of all connections for one partition while a batch is in flight. Thread-safe. */
+/** Gathers the writes of all connections for one partition while a batch lingers or is in flight. Thread-safe. */
 final class PartitionQueue {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionQueue.class);
 
@@ -22,26 +22,31 @@ final class PartitionQueue {
     private final PartitionProducer producer;
     private final WaitingWrites waiting;
     private final Executor dispatcher;
+    private final Executor afterLinger;
     private final Queue<Write> queue = new ArrayDeque<>();
+    private long queuedBytes;
     private boolean writing;
     private boolean failing;
 
-    PartitionQueue(String name, PartitionProducer producer, WaitingWrites waiting, Executor dispatcher) {
+    PartitionQueue(
+            String name, PartitionProducer producer, WaitingWrites waiting, Executor dispatcher, Executor afterLinger) {
         this.name = name;
         this.producer = producer;
         this.waiting = waiting;
         this.dispatcher = dispatcher;
+        this.afterLinger = afterLinger;
     }
 
     void add(Write write) {
         boolean wasWriting;
         synchronized (this) {
             queue.add(write);
+            queuedBytes += write.bytes();
             wasWriting = writing;
             writing = true;
         }
         if (!wasWriting) {
-            dispatcher.execute(this::writeNext);
+            afterLinger.execute(this::writeNext);
         }
     }
 
@@ -61,6 +66,7 @@ final class PartitionQueue {
             Write write = queue.remove();
             writes.add(write);
             bytes += write.bytes();
+            queuedBytes -= write.bytes();
         }
         return writes;
     }
@@ -76,13 +82,13 @@ final class PartitionQueue {
         }
         failing = outage != null;
         waiting.finish(writes, place -> bug == null && place < failures.size() ? failures.get(place) : outage);
-        boolean more;
+        long more;
         synchronized (this) {
-            more = !queue.isEmpty();
-            writing = more;
+            more = queuedBytes;
+            writing = more > 0;
         }
-        if (more) {
-            dispatcher.execute(this::writeNext);
+        if (more > 0) {
+            (more >= ProducerStream.BATCH_BYTES_MAX ? dispatcher : afterLinger).execute(this::writeNext);
         }
     }
 
