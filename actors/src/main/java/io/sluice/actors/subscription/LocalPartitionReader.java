@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 
 /** Reads a replica of this node through its published view. */
@@ -23,6 +24,7 @@ final class LocalPartitionReader implements PartitionReader {
     private final Executor blocking;
     private final Executor coldReads;
     private final SharedBatches.Readers shared;
+    private final AtomicLong readAt = new AtomicLong();
     private final LongFunction<CompletionStage<PartitionRead>> leader;
     private volatile Wakeups wakeups;
     private volatile boolean left;
@@ -45,7 +47,7 @@ final class LocalPartitionReader implements PartitionReader {
         this.decoder = decoder;
         this.blocking = blocking;
         this.coldReads = coldReads;
-        this.shared = shared.join(handle.partition(), handle.leaderEpoch(), isolation);
+        this.shared = shared.join(handle.partition(), handle.leaderEpoch(), isolation, readAt);
     }
 
     @Override
@@ -88,6 +90,11 @@ final class LocalPartitionReader implements PartitionReader {
 
     @Override
     public CompletionStage<PartitionRead> read(long offset, int maxBytes) {
+        readAt.set(offset);
+        return readShared(offset, maxBytes);
+    }
+
+    private CompletionStage<PartitionRead> readShared(long offset, int maxBytes) {
         Wakeups rounds = wakeups();
         PartitionRead known = withoutDisk(offset, maxBytes, rounds);
         if (known instanceof PartitionRead.BeyondEnd) {
@@ -133,7 +140,7 @@ final class LocalPartitionReader implements PartitionReader {
 
         @Override
         public CompletionStage<?> readAhead(long offset) {
-            return read(offset, SubscriptionSettings.GATHERED_BYTES);
+            return readShared(offset, SubscriptionSettings.GATHERED_BYTES);
         }
     }
 
@@ -200,7 +207,7 @@ final class LocalPartitionReader implements PartitionReader {
         if (known != null) {
             known.forget(waiter);
         }
-        shared.leave();
+        shared.leave(readAt);
     }
 
     private <T> CompletionStage<T> onDisk(Executor executor, Downloads.Read<T> task) {

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Reads a partition from the broker that leads it. It is of one term of that leader: an answer of another one, or none, closes it.
@@ -33,6 +34,7 @@ final class RemotePartitionReader implements PartitionReader {
     private final BatchDecoder decoder;
     private final Executor blocking;
     private final SharedBatches.Readers shared;
+    private final AtomicLong readAt = new AtomicLong();
     private volatile boolean closed;
 
     /** Up to where it is known that may be read. */
@@ -59,7 +61,7 @@ final class RemotePartitionReader implements PartitionReader {
         this.logs = logs;
         this.decoder = decoder;
         this.blocking = blocking;
-        this.shared = shared.join(this.partition, leader.epoch(), isolation);
+        this.shared = shared.join(this.partition, leader.epoch(), isolation, readAt);
     }
 
     @Override
@@ -115,6 +117,7 @@ final class RemotePartitionReader implements PartitionReader {
         if (closed) {
             return CompletableFuture.completedFuture(PartitionRead.Moved.INSTANCE);
         }
+        readAt.set(offset);
         long known = end;
         PartitionRead.Batches kept =
                 offset < known ? PartitionRead.Batches.upTo(known, shared.find(offset, known, maxBytes)) : null;
@@ -228,6 +231,6 @@ final class RemotePartitionReader implements PartitionReader {
     public void close(DataWaiter waiter) {
         left = true;
         forgetWaiting();
-        shared.leave();
+        shared.leave(readAt);
     }
 }

@@ -3,25 +3,30 @@ package io.sluice.actors.subscription;
 
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.partition.TopicPartition;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * What subscribers of one partition share: a read that is under way serves all who want the same, and the batches that were decoded last are kept, as
- * long as the partition has more than one subscriber here. The oldest go when all of them take more than a limit. And they are woken together: {@link Wakeups}.
+ * What subscribers of one partition share: a read that is under way serves all who want the same, and the batches that were decoded last are kept
+ * while another subscriber here has not passed them. The oldest go when all of them take more than a limit. And they are woken together: {@link Wakeups}.
  *
  * <p>Thread-safe: one lock, held for look-ups only.
  */
 final class SharedBatches {
+    /** To find the slowest subscriber costs time for each of them, so it is done once for this many bytes of each. */
+    private static final int BYTES_BETWEEN_RELEASES = 4096;
+
     /** A partition in one epoch of its leader: where records could be lost, offsets may be written anew in a later one. The isolation decides whether aborted batches have records. */
     private record Key(TopicPartition partition, int leaderEpoch, Isolation isolation) {}
 
@@ -31,7 +36,8 @@ final class SharedBatches {
         private final NavigableMap<Long, Kept> kept = new TreeMap<>();
         private final Map<Long, CompletableFuture<PartitionRead>> flights = new HashMap<>();
         private final List<Together> together = new ArrayList<>(1);
-        private int count;
+        private final Set<AtomicLong> positions = new HashSet<>();
+        private long bytesSinceRelease;
 
         private Readers(Key key) {
             this.key = key;
@@ -83,7 +89,7 @@ final class SharedBatches {
             PartitionRead shared = read;
             synchronized (lock) {
                 flights.remove(offset);
-                if (failure == null && count > 1 && read instanceof PartitionRead.Batches batches) {
+                if (failure == null && positions.size() > 1 && read instanceof PartitionRead.Batches batches) {
                     shared = keep(batches);
                 }
             }
@@ -96,6 +102,9 @@ final class SharedBatches {
 
         /** One object a batch: what was kept already stays. */
         private PartitionRead.Batches keep(PartitionRead.Batches read) {
+            if (bytesSinceRelease >= (long) BYTES_BETWEEN_RELEASES * positions.size()) {
+                releasePassed();
+            }
             List<DecodedBatch> batches = new ArrayList<>(read.batches().size());
             for (DecodedBatch batch : read.batches()) {
                 Kept before = kept.get(batch.fromOffset());
@@ -110,13 +119,23 @@ final class SharedBatches {
             return new PartitionRead.Batches(batches, read.endReached());
         }
 
+        /** Batches that stay for seconds make every young collection copy them. */
+        private void releasePassed() {
+            long slowest = positions.stream().mapToLong(AtomicLong::get).min().orElseThrow();
+            while (!kept.isEmpty() && kept.firstEntry().getValue().batch.nextOffset() <= slowest) {
+                forget(kept.pollFirstEntry().getValue());
+            }
+            bytesSinceRelease = 0;
+        }
+
         private void add(DecodedBatch batch) {
+            bytesSinceRelease += batch.sizeInBytes();
             Kept added = new Kept(this, batch);
             Kept before = kept.put(batch.fromOffset(), added);
             if (before != null) {
                 forget(before);
             }
-            oldest.addLast(added);
+            oldest.add(added);
             grow(added, batch.sizeInBytes());
             batch.onGrowth(added);
         }
@@ -138,18 +157,17 @@ final class SharedBatches {
         }
 
         /** A subscriber leaves. Exactly once each. */
-        void leave() {
+        void leave(AtomicLong position) {
             List<Together> over = List.of();
             synchronized (lock) {
-                count--;
-                if (count == 0) {
+                positions.remove(position);
+                if (positions.isEmpty()) {
                     readers.remove(key);
                     over = List.copyOf(together);
                 }
-                if (count <= 1) {
+                if (positions.size() <= 1) {
                     kept.values().forEach(SharedBatches.this::forget);
                     kept.clear();
-                    oldest.removeIf(batch -> batch.gone);
                 }
             }
             over.forEach(known -> known.wakeups().end());
@@ -163,7 +181,6 @@ final class SharedBatches {
         final Readers readers;
         final DecodedBatch batch;
         long bytes;
-        boolean gone;
 
         Kept(Readers readers, DecodedBatch batch) {
             this.readers = readers;
@@ -173,7 +190,7 @@ final class SharedBatches {
         @Override
         public void grown(DecodedBatch grown, int more) {
             synchronized (lock) {
-                if (!gone) {
+                if (oldest.contains(this)) {
                     grow(this, more);
                     makeRoom();
                 }
@@ -186,7 +203,7 @@ final class SharedBatches {
     private final Wakeups.Timing timing;
     private final SubscriptionMeters meters;
     private final Map<Key, Readers> readers = new HashMap<>();
-    private final Deque<Kept> oldest = new ArrayDeque<>();
+    private final Set<Kept> oldest = new LinkedHashSet<>();
     private long bytes;
 
     SharedBatches(long maxBytes, Wakeups.Timing timing, SubscriptionMeters meters) {
@@ -195,11 +212,15 @@ final class SharedBatches {
         this.meters = meters;
     }
 
-    /** One subscriber more; {@link Readers#leave} ends that. */
-    Readers join(TopicPartition partition, int leaderEpoch, Isolation isolation) {
+    /**
+     * One subscriber more; {@link Readers#leave} ends that.
+     *
+     * @param position the subscriber sets it to the offset of each of its reads
+     */
+    Readers join(TopicPartition partition, int leaderEpoch, Isolation isolation, AtomicLong position) {
         synchronized (lock) {
             Readers joined = readers.computeIfAbsent(new Key(partition, leaderEpoch, isolation), Readers::new);
-            joined.count++;
+            joined.positions.add(position);
             return joined;
         }
     }
@@ -212,18 +233,16 @@ final class SharedBatches {
 
     private void makeRoom() {
         while (bytes > maxBytes && !oldest.isEmpty()) {
-            Kept batch = oldest.pollFirst();
-            if (!batch.gone) {
-                batch.readers.kept.remove(batch.batch.fromOffset());
-                forget(batch);
-                meters.sharedEvictions.increment();
-            }
+            Kept batch = oldest.iterator().next();
+            batch.readers.kept.remove(batch.batch.fromOffset());
+            forget(batch);
+            meters.sharedEvictions.increment();
         }
     }
 
-    /** It is out of its partition's map; from the queue it goes later. */
+    /** The caller takes it out of its partition's map. */
     private void forget(Kept batch) {
-        batch.gone = true;
+        oldest.remove(batch);
         batch.batch.onGrowth(null);
         bytes -= batch.bytes;
         meters.sharedBytes.addAndGet(-batch.bytes);

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,8 +40,8 @@ class DecodedPartsTest {
     @BeforeEach
     void cacheTheBatch() {
         TopicPartition orders = new TopicPartition(new UUID(1, 1), "orders", 0);
-        shared.join(orders, 1, Isolation.READ_COMMITTED);
-        shared.join(orders, 1, Isolation.READ_COMMITTED)
+        shared.join(orders, 1, Isolation.READ_COMMITTED, new AtomicLong());
+        shared.join(orders, 1, Isolation.READ_COMMITTED, new AtomicLong())
                 .read(0, () -> CompletableFuture.completedFuture(new PartitionRead.Batches(List.of(stored), true)));
     }
 

@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class SharedBatchesTest {
@@ -27,8 +28,9 @@ class SharedBatchesTest {
 
     private final SubscriptionMeters meters = new SubscriptionMeters();
     private final SharedBatches shared = new SharedBatches(3L * BATCH_BYTES, Wakeups.Timing.AT_ONCE, meters);
-    private final SharedBatches.Readers first = shared.join(ORDERS, 1, Isolation.READ_COMMITTED);
-    private final SharedBatches.Readers second = shared.join(ORDERS, 1, Isolation.READ_COMMITTED);
+    private final AtomicLong secondAt = new AtomicLong();
+    private final SharedBatches.Readers first = shared.join(ORDERS, 1, Isolation.READ_COMMITTED, new AtomicLong());
+    private final SharedBatches.Readers second = shared.join(ORDERS, 1, Isolation.READ_COMMITTED, secondAt);
 
     private static DecodedBatch batch(long from, long next) {
         Record record = new Record(next - 1, 0, null, ByteBuffer.allocate(1_000), List.of());
@@ -65,6 +67,26 @@ class SharedBatchesTest {
                 .containsOnly(answers.get(0).toCompletableFuture().join());
         assertThat(meters.sharedHits.sum()).isEqualTo(9);
         assertThat(meters.sharedMisses.sum()).isOne();
+    }
+
+    @Test
+    void batchesStayOnlyUntilTheSlowestSubscriberHasPassedThem() {
+        // Given
+        SharedBatches roomy = new SharedBatches(Long.MAX_VALUE, Wakeups.Timing.AT_ONCE, meters);
+        AtomicLong fastAt = new AtomicLong();
+        SharedBatches.Readers readers = roomy.join(ORDERS, 1, Isolation.READ_COMMITTED, fastAt);
+        roomy.join(ORDERS, 1, Isolation.READ_COMMITTED, new AtomicLong(60));
+
+        // When
+        for (long offset = 0; offset < 100; offset++) {
+            fastAt.set(offset);
+            read(readers, offset, batch(offset, offset + 1));
+        }
+
+        // Then
+        assertThat(readers.find(60, 100, Integer.MAX_VALUE)).hasSize(40);
+        assertThat(meters.sharedBytes).hasValue(40L * BATCH_BYTES);
+        assertThat(meters.sharedEvictions.sum()).isZero();
     }
 
     @Test
@@ -144,7 +166,7 @@ class SharedBatchesTest {
         assertThat(meters.sharedBytes.get()).isPositive();
 
         // When
-        second.leave();
+        second.leave(secondAt);
         read(first, 1, batch(1, 2));
 
         // Then
@@ -154,7 +176,7 @@ class SharedBatchesTest {
 
     @Test
     void anotherIsolationSharesNothing() {
-        SharedBatches.Readers uncommitted = shared.join(ORDERS, 1, Isolation.READ_UNCOMMITTED);
+        SharedBatches.Readers uncommitted = shared.join(ORDERS, 1, Isolation.READ_UNCOMMITTED, new AtomicLong());
 
         read(first, 0, batch(0, 1));
 
@@ -165,7 +187,7 @@ class SharedBatchesTest {
     @Test
     void anotherEpochSharesNothing() {
         // Given
-        SharedBatches.Readers later = shared.join(ORDERS, 2, Isolation.READ_COMMITTED);
+        SharedBatches.Readers later = shared.join(ORDERS, 2, Isolation.READ_COMMITTED, new AtomicLong());
 
         // When
         read(first, 0, batch(0, 1));
