@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** The users in the metadata and their SCRAM credentials. Immutable. */
@@ -20,9 +21,14 @@ public final class Users {
     /** What determines the time that a password check takes. */
     private record Cost(ScramMechanism mechanism, int iterations) {}
 
+    private record Derived(ClusterSecret secret, Identity identity) {}
+
     private final Map<String, List<ScramCredential>> byName;
     private final Cost usualPasswordCost;
     private final Map<ScramMechanism, Cost> usualCosts = new EnumMap<>(ScramMechanism.class);
+
+    /** A socket checks its user before each frame, and an identity costs an HMAC. */
+    private final Map<String, Derived> identities = new ConcurrentHashMap<>();
 
     private Users(Map<String, List<ScramCredential>> byName) {
         this.byName = Collections.unmodifiableMap(byName);
@@ -84,6 +90,17 @@ public final class Users {
 
     /** The identity of a user who has logged in. */
     Identity identity(String user, ClusterSecret secret) {
+        Derived known = identities.get(user);
+        if (known == null || !known.secret().equals(secret)) {
+            known = new Derived(secret, derive(user, secret));
+            if (byName.containsKey(user)) {
+                identities.put(user, known);
+            }
+        }
+        return known.identity();
+    }
+
+    private Identity derive(String user, ClusterSecret secret) {
         byte[] credentials = new ByteWriter()
                 .list(credentials(user), (out, one) -> one.write(out))
                 .toBytes();
