@@ -151,13 +151,13 @@ final class Application {
         }
     }
 
-    /** Streams has one for the tables of joins and for sessions. An aggregate has its own, of the same size. */
-    private static int caches(Plan plan) {
+    /** Each join has one and an aggregate too, all of the same size. Sessions have a second. */
+    private static long caches(Plan plan) {
         boolean hasSessions =
                 plan.root().shape().window().filter(Windowing::isSession).isPresent();
-        return plan.has(Step.Aggregate.class::isInstance) && (hasSessions || plan.has(Step.Join.class::isInstance))
-                ? 2
-                : 1;
+        long joins =
+                plan.root().all().stream().filter(Step.Join.class::isInstance).count();
+        return Math.max(1, joins + (plan.has(Step.Aggregate.class::isInstance) ? (hasSessions ? 2 : 1) : 0));
     }
 
     /**

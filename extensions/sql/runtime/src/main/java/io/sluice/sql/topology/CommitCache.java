@@ -24,7 +24,7 @@ import org.apache.kafka.streams.state.internals.CachedStateStore;
 
 /**
  * Holds a processor's changes as objects, and gives them back just before each commit, or the oldest when it is full.
- * Streams has no public call at that moment, so this class uses its internals. {@code CommitCacheTest}
+ * Room that they leave holds values that were only read. Streams has no public call at that moment, so this class uses its internals. {@code CommitCacheTest}
  * fails if they change.
  */
 final class CommitCache<K, V extends CommitCache.Change> implements StateStore, CachedStateStore<K, V> {
@@ -33,6 +33,7 @@ final class CommitCache<K, V extends CommitCache.Change> implements StateStore, 
 
     private final Builder<K, V> builder;
     private final Map<K, V> changes = new LinkedHashMap<>();
+    private final Map<K, V> unchanged = new LinkedHashMap<>();
     private InternalProcessorContext<?, ?> context;
     private ProcessorNode<?, ?, ?, ?> processor;
     private Consumer<V> writer;
@@ -78,26 +79,42 @@ final class CommitCache<K, V extends CommitCache.Change> implements StateStore, 
         return CHANGE_BYTES + 2 * HeapSize.of(key.values()) + (values == null ? 0 : HeapSize.of(Arrays.asList(values)));
     }
 
+    /** The same for a key and a value that are this long together. */
+    static long bytes(long length) {
+        return CHANGE_BYTES + length;
+    }
+
     V get(K key) {
-        return changes.get(key);
+        V change = changes.get(key);
+        return change != null || unchanged.isEmpty() ? change : unchanged.get(key);
+    }
+
+    /** Adds a value as the store has it, for a key that is not here. It outlasts commits, and is never written. */
+    void keep(K key, V value, long size) {
+        unchanged.put(key, value);
+        count(value, size);
     }
 
     /** Adds a change, or notes the new size of one that {@link #get} gave. */
     void put(K key, V value, long size) {
-        Change change = value;
-        if (change.bytes == 0) {
+        if (((Change) value).bytes == 0 || (!unchanged.isEmpty() && unchanged.remove(key) != null)) {
             changes.put(key, value);
         }
+        count(value, size);
+    }
+
+    private void count(Change change, long size) {
         bytes += size - change.bytes;
         change.bytes = size;
         if (bytes * builder.open > builder.bytesMax) {
-            writeDownTo(builder.bytesMax / builder.open);
+            shrinkTo(builder.bytesMax / builder.open);
         }
     }
 
-    /** Forgets a change without writing it. */
+    /** Forgets a value without writing it. */
     void remove(K key) {
         Change change = changes.remove(key);
+        change = change != null || unchanged.isEmpty() ? change : unchanged.remove(key);
         bytes -= change == null ? 0 : change.bytes;
     }
 
@@ -112,7 +129,10 @@ final class CommitCache<K, V extends CommitCache.Change> implements StateStore, 
         }
     }
 
-    private void writeDownTo(long size) {
+    private void shrinkTo(long size) {
+        for (Iterator<V> oldest = unchanged.values().iterator(); bytes > size && oldest.hasNext(); oldest.remove()) {
+            bytes -= ((Change) oldest.next()).bytes;
+        }
         for (Iterator<V> oldest = changes.values().iterator(); bytes > size; ) {
             V value = oldest.next();
             oldest.remove();
@@ -135,7 +155,7 @@ final class CommitCache<K, V extends CommitCache.Change> implements StateStore, 
         context.setCurrentNode(processor);
         context.setRecordContext(new ProcessorRecordContext(0, -1, -1, null, new RecordHeaders()));
         try {
-            writeDownTo(0);
+            writeIf(change -> true);
         } finally {
             context.setCurrentNode(current);
             context.setRecordContext(record);
@@ -145,6 +165,7 @@ final class CommitCache<K, V extends CommitCache.Change> implements StateStore, 
     @Override
     public void clearCache() {
         changes.clear();
+        unchanged.clear();
         bytes = 0;
     }
 

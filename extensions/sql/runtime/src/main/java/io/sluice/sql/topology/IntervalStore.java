@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.kafka.common.utils.Bytes;
-import org.apache.kafka.streams.processor.api.ProcessingContext;
+import org.apache.kafka.streams.processor.api.ProcessorContext;
 import org.apache.kafka.streams.state.KeyValueIterator;
 import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.StoreBuilder;
@@ -26,6 +26,7 @@ final class IntervalStore {
     static final long OPEN = Long.MAX_VALUE;
 
     private final KeyValueStore<Bytes, byte[]> latest;
+    private final CommitCache<Bytes, Latest> cache;
     private final KeyValueStore<Bytes, byte[]> earlier;
     private final TimeOrderedStore timers;
     private long expired = -1;
@@ -47,15 +48,35 @@ final class IntervalStore {
         }
     }
 
+    private static final class Latest extends CommitCache.Change {
+        final Bytes key;
+        /** Null if the key has none. */
+        Interval interval;
+
+        Latest(Bytes key, Interval interval) {
+            this.key = key;
+            this.interval = interval;
+        }
+
+        long bytes() {
+            return CommitCache.bytes(
+                    key.get().length + (interval == null ? 0L : interval.value().get().length));
+        }
+    }
+
     static List<StoreBuilder<?>> stores(String name, Environment environment) {
         return List.of(
-                environment.byteStore(name).withCachingEnabled(),
+                environment.byteStore(name),
+                new CommitCache.Builder<>(name + "-latest"),
                 environment.byteStore(name + "-earlier"),
                 environment.byteStore(name + "-timers"));
     }
 
-    IntervalStore(String name, ProcessingContext context) {
+    IntervalStore(String name, ProcessorContext<?, ?> context) {
         latest = context.getStateStore(name);
+        cache = context.getStateStore(name + "-latest");
+        cache.open(
+                context, change -> latest.put(change.key, change.interval == null ? null : change.interval.stored()));
         earlier = context.getStateStore(name + "-earlier");
         timers = new TimeOrderedStore(context.getStateStore(name + "-timers"));
     }
@@ -67,6 +88,7 @@ final class IntervalStore {
                 .array());
     }
 
+    /** Whether it had no key at the last commit. */
     boolean isEmpty() {
         try (KeyValueIterator<Bytes, byte[]> all = latest.all()) {
             return !all.hasNext();
@@ -75,8 +97,22 @@ final class IntervalStore {
 
     /** Null if the key has none. */
     Interval latest(byte[] key) {
-        byte[] stored = latest.get(Bytes.wrap(key));
-        return stored == null ? null : Interval.of(stored);
+        Bytes wrapped = Bytes.wrap(key);
+        Latest known = cache.get(wrapped);
+        if (known == null) {
+            byte[] stored = latest.get(wrapped);
+            known = new Latest(wrapped, stored == null ? null : Interval.of(stored));
+            cache.keep(wrapped, known, known.bytes());
+        }
+        return known.interval;
+    }
+
+    private void setLatest(byte[] key, Interval interval) {
+        Bytes wrapped = Bytes.wrap(key);
+        Latest known = cache.get(wrapped);
+        Latest change = known == null ? new Latest(wrapped, null) : known;
+        change.interval = interval;
+        cache.put(change.key, change, change.bytes());
     }
 
     /** Those before the latest that overlap this period, the oldest first. */
@@ -96,7 +132,7 @@ final class IntervalStore {
 
     /** @param replaced what {@link #latest} gave */
     void putLatest(byte[] key, Interval interval, Interval replaced) {
-        latest.put(Bytes.wrap(key), interval.stored());
+        setLatest(key, interval);
         if (interval.end() != OPEN && (replaced == null || replaced.end() == OPEN)) {
             setTimer(key, interval, true);
         }
@@ -128,7 +164,7 @@ final class IntervalStore {
             }
             Interval last = latest(key);
             if (last != null && last.end() <= time) {
-                latest.put(Bytes.wrap(key), null);
+                setLatest(key, null);
             } else if (last != null && last.end() != OPEN) {
                 setTimer(key, last, true);
             }

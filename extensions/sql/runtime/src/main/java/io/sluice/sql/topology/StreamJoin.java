@@ -8,6 +8,7 @@ import io.sluice.sql.syntax.Query;
 import io.sluice.sql.syntax.Query.JoinType;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Set;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.streams.kstream.ValueJoiner;
@@ -83,8 +84,11 @@ final class StreamJoin implements ProcessorSupplier<Key, Object[], Key, Object[]
 
     @Override
     public Set<StoreBuilder<?>> stores() {
-        StoreBuilder<?> rows = environment.byteStore(step.name());
-        return holdsUnmatched ? Set.of(rows, environment.byteStore(step.name() + "-unmatched")) : Set.of(rows);
+        Set<StoreBuilder<?>> stores = new HashSet<>(JoinRows.stores(step.name(), environment));
+        if (holdsUnmatched) {
+            stores.add(environment.byteStore(step.name() + "-unmatched"));
+        }
+        return stores;
     }
 
     @Override
@@ -106,6 +110,7 @@ final class StreamJoin implements ProcessorSupplier<Key, Object[], Key, Object[]
 
     private final class Matches extends ContextualProcessor<Key, Object[], Key, Object[]> {
         private TimeOrderedStore rows;
+        private JoinRows cached;
         private TimeOrderedStore unmatched;
         private RecentKeys leftKeys;
         private RecentKeys rightKeys;
@@ -116,6 +121,7 @@ final class StreamJoin implements ProcessorSupplier<Key, Object[], Key, Object[]
         public void init(ProcessorContext<Key, Object[]> context) {
             super.init(context);
             rows = new TimeOrderedStore(context.getStateStore(step.name()));
+            cached = new JoinRows(step.name(), rows, span, context);
             unmatched = holdsUnmatched ? new TimeOrderedStore(context.getStateStore(step.name() + "-unmatched")) : null;
             leftKeys = new RecentKeys(rows.lastTime());
             rightKeys = new RecentKeys(rows.lastTime());
@@ -159,7 +165,7 @@ final class StreamJoin implements ProcessorSupplier<Key, Object[], Key, Object[]
             hasMatched = false;
             if (recentKeys(other).mayHaveSince(key, from)) {
                 for (long period = periodEnd(from); period <= periodEnd(to); period += span + 1) {
-                    rows.forEach(
+                    cached.forEach(
                             period,
                             other.entry(key, from, 0),
                             other.entry(key, to, Long.MAX_VALUE),
@@ -172,7 +178,7 @@ final class StreamJoin implements ProcessorSupplier<Key, Object[], Key, Object[]
             }
             byte[] entry = side.entry(key, record.timestamp(), sequence++);
             byte[] row = side.rows().write(record.value());
-            rows.put(periodEnd(record.timestamp()), entry, row);
+            cached.put(periodEnd(record.timestamp()), entry, row);
             if (side.isOuter() && !hasMatched) {
                 if (holdsUnmatched && !isClosed(to)) {
                     unmatched.put(to, entry, row);

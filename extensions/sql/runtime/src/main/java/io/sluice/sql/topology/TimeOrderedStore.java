@@ -2,7 +2,9 @@
 package io.sluice.sql.topology;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
@@ -81,6 +83,25 @@ final class TimeOrderedStore {
                 entries.forEachRemaining(entry -> visitor.visit(time, rest(entry.key.get()), entry.value));
             }
         }
+    }
+
+    /** The entries of {@link #forEach} by their keys, or null if they have more than these bytes. */
+    List<KeyValue<byte[], byte[]>> list(long time, byte[] from, byte[] to, int bytesMax) {
+        List<KeyValue<byte[], byte[]>> found = new ArrayList<>(1);
+        if (mayHave(time)) {
+            try (KeyValueIterator<Bytes, byte[]> entries =
+                    store.range(Bytes.wrap(prefixed(time, from)), Bytes.wrap(prefixed(time, to)))) {
+                for (long bytes = 0; entries.hasNext(); ) {
+                    KeyValue<Bytes, byte[]> entry = entries.next();
+                    bytes += entry.key.get().length + entry.value.length;
+                    if (bytes > bytesMax) {
+                        return null;
+                    }
+                    found.add(KeyValue.pair(rest(entry.key.get()), entry.value));
+                }
+            }
+        }
+        return found;
     }
 
     void removeUpTo(long time, BooleanSupplier mayContinue) {
