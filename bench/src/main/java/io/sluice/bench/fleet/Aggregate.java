@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.bench.fleet;
 
+import fleet.Json;
+import fleet.Outputs;
 import fleet.Position;
+import fleet.RegionMinute;
 import io.sluice.bench.measure.Options;
 import java.time.Duration;
 import java.util.Map;

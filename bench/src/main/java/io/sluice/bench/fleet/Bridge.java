@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.bench.fleet;
 
+import fleet.Outputs;
 import io.sluice.bench.measure.Options;
 import io.sluice.bench.mqtt.Packets;
 import java.io.BufferedOutputStream;
@@ -34,7 +35,7 @@ public final class Bridge {
         BlockingQueue<Pending> pending = new LinkedBlockingQueue<>();
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), options.number("mqtt", 1883));
                 KafkaProducer<String, byte[]> producer = new KafkaProducer<>(
-                        Map.of("bootstrap.servers", options.text("bootstrap")),
+                        Map.of("bootstrap.servers", options.text("bootstrap"), "linger.ms", options.text("linger")),
                         new StringSerializer(),
                         new ByteArraySerializer())) {
             socket.setTcpNoDelay(true);

@@ -1,7 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.bench.fleet;
 
+import fleet.Audit;
+import fleet.Outputs;
 import fleet.Position;
+import fleet.Received;
+import fleet.RegionMinute;
 import io.sluice.bench.measure.Figures;
 import io.sluice.bench.measure.Histogram;
 import io.sluice.bench.measure.Options;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.bench.fleet;
 
+import fleet.Json;
 import fleet.Position;
 import io.sluice.bench.ways.WebSocket;
 import java.io.IOException;

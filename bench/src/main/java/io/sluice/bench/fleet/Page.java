@@ -2,6 +2,7 @@
 package io.sluice.bench.fleet;
 
 import fleet.Position;
+import fleet.Received;
 import io.sluice.bench.measure.Histogram;
 import io.sluice.bench.ways.WebSocket;
 import io.sluice.bench.ways.WebSocketLoop;

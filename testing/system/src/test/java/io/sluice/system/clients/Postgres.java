@@ -7,6 +7,7 @@ import io.sluice.testing.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,12 +21,19 @@ public final class Postgres implements AutoCloseable {
     private static final boolean ROOT = System.getProperty("user.name").equals("root");
 
     private final Path data;
+    private final String host;
     private final Path programs;
     private final String port = Integer.toString(ReservedPorts.next());
 
     /** Starts a server in an empty folder, whose parent all users can enter. */
     public Postgres(Path data) throws IOException {
+        this(data, "127.0.0.1");
+    }
+
+    /** @param host an address of this machine, such as that on the bridge of a cluster */
+    public Postgres(Path data, String host) throws IOException {
         this.data = data;
+        this.host = host;
         try (Stream<Path> versions = Files.list(VERSIONS)) {
             programs = versions.map(version -> version.resolve("bin"))
                     .filter(bin -> Files.exists(bin.resolve("initdb")))
@@ -41,6 +49,8 @@ public final class Postgres implements AutoCloseable {
                 .with("--username", USER, "--auth-local=trust", "--auth-host=scram-sha-256")
                 .with("--no-sync", "--no-locale", "--encoding=UTF8")
                 .run("");
+        Files.writeString(
+                data.resolve("pg_hba.conf"), "host all all samenet scram-sha-256\n", StandardOpenOption.APPEND);
         start();
     }
 
@@ -62,7 +72,7 @@ public final class Postgres implements AutoCloseable {
     }
 
     public void start() {
-        String options = "-h 127.0.0.1 -p %s -k %s -c wal_level=logical -c fsync=off".formatted(port, data);
+        String options = "-h %s -p %s -k %s -c wal_level=logical -c fsync=off".formatted(host, port, data);
         asOwner("pg_ctl").with("start", "--options", options).run("");
     }
 

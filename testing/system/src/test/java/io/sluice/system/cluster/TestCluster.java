@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.system.broker.JvmOptions;
 import io.sluice.testing.FaultyS3;
+import io.sluice.testing.Requirement;
 import io.sluice.testing.Seed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -37,6 +39,7 @@ public final class TestCluster implements AutoCloseable {
     /** Less than the timeout of a test, whose message would not say what it waited for. */
     private static final Duration STARTED_WITHIN = Duration.ofMinutes(4);
 
+    private static final int MQTT_PORT = 1883;
     private static final int SUPERVISE_MS = 200;
     private static final Duration SAME_LOGS_WITHIN = Duration.ofMinutes(2);
 
@@ -46,6 +49,7 @@ public final class TestCluster implements AutoCloseable {
     private final ScheduledExecutorService supervisor = scheduler("supervisor");
     private final List<TestNode> nodes;
     private final Optional<FaultyS3> store;
+    private final Optional<Security> security;
     private final AtomicLong segmentReads = new AtomicLong();
 
     private TestCluster(Builder builder) {
@@ -54,6 +58,14 @@ public final class TestCluster implements AutoCloseable {
         this.store = builder.hasStore ? Optional.of(startStore()) : Optional.empty();
         store.ifPresent(started -> started.settings().forEach(builder::set));
         List<Integer> all = IntStream.rangeClosed(1, builder.nodes).boxed().toList();
+        this.security = builder.isSecured
+                ? Optional.of(Security.init(
+                        folder.resolve("secure"),
+                        all.stream().map(network::host).toList()))
+                : Optional.empty();
+        if (builder.hasMqtt) {
+            builder.setEach("sluice.mqtt.listen", this::mqtt);
+        }
         boolean alone = builder.nodes == 1;
         String seeds = alone
                 ? ""
@@ -62,7 +74,7 @@ public final class TestCluster implements AutoCloseable {
                         .collect(Collectors.joining(","));
         String voters = all.stream().limit(builder.voters).map(Object::toString).collect(Collectors.joining(","));
         this.nodes = all.stream()
-                .map(n -> new TestNode(n, network, folder, seeds, voters, builder.settingsOf(n), pulses))
+                .map(n -> new TestNode(n, network, folder, seeds, voters, builder.settingsOf(n), security, pulses))
                 .toList();
         var unused = supervisor.scheduleWithFixedDelay(
                 () -> nodes.forEach(TestNode::supervise), SUPERVISE_MS, SUPERVISE_MS, TimeUnit.MILLISECONDS);
@@ -95,6 +107,8 @@ public final class TestCluster implements AutoCloseable {
         private final int nodes;
         private int voters;
         private boolean hasStore;
+        private boolean hasMqtt;
+        private boolean isSecured;
         private Network.Kind links = Network.best();
         private final Map<String, String> settings = new TreeMap<>(Map.of("sluice.metrics.file.interval.ms", "1000"));
         private final Map<String, IntFunction<Object>> own = new TreeMap<>();
@@ -127,6 +141,23 @@ public final class TestCluster implements AutoCloseable {
         /** Gives the nodes a bucket for tiered storage. */
         public Builder withStore() {
             this.hasStore = true;
+            return this;
+        }
+
+        /** Gives the nodes the settings of {@code sluice security init}. This needs network namespaces. */
+        public Builder secured() {
+            this.isSecured = true;
+            return needingNamespaces();
+        }
+
+        /** Opens the plain port of MQTT. This needs network namespaces. */
+        public Builder withMqtt() {
+            this.hasMqtt = true;
+            return needingNamespaces();
+        }
+
+        private Builder needingNamespaces() {
+            Requirement.check("root for network namespaces", links == Network.Kind.NAMESPACES);
             return this;
         }
 
@@ -178,10 +209,27 @@ public final class TestCluster implements AutoCloseable {
         return nodes.stream().map(TestNode::kafka).collect(Collectors.joining(","));
     }
 
+    /** {@code HOST:PORT} of a node of {@link Builder#withMqtt}. */
+    public String mqtt(int node) {
+        return network.host(node) + ":" + MQTT_PORT;
+    }
+
+    /** The address at which the nodes reach a server of the test. */
+    public String testHost() {
+        return network.testHost();
+    }
+
+    /** The files of {@link Builder#secured}. */
+    public Security security() {
+        return security.orElseThrow();
+    }
+
     /** An admin client with little patience. */
     public Admin admin() {
-        return Admin.create(Map.of(
+        Properties settings = security.map(Security::client).orElseGet(Properties::new);
+        settings.putAll(Map.of(
                 "bootstrap.servers", bootstrap(), "request.timeout.ms", 5_000, "default.api.timeout.ms", 15_000));
+        return Admin.create(settings);
     }
 
     /** What all nodes have logged, one after the other. */

@@ -39,7 +39,6 @@ public final class TestNode {
             " -Xmx384m -XX:+UseSerialGC -Daws.disableEc2Metadata=true -Dsluice.boot.id=";
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final HttpClient client = HttpClient.newHttpClient();
     private static final int ENDED_BY_ITSELF = 1;
     private static final int SLOW_DISK_WRITES_A_SECOND = 20;
     private static final int PULSES_EVERY_MS = 100;
@@ -49,6 +48,8 @@ public final class TestNode {
     private final Network network;
     private final Path folder;
     private final Map<String, String> settings;
+    private final Optional<Security> security;
+    private final HttpClient client;
     private final String seeds;
     private String voters;
     private final ScheduledExecutorService pulses;
@@ -70,6 +71,7 @@ public final class TestNode {
             String seeds,
             String voters,
             Map<String, String> settings,
+            Optional<Security> security,
             ScheduledExecutorService pulses) {
         this.id = id;
         this.network = network;
@@ -77,6 +79,8 @@ public final class TestNode {
         this.seeds = seeds;
         this.voters = voters;
         this.settings = Map.copyOf(settings);
+        this.security = security;
+        this.client = security.map(Security::httpClient).orElseGet(HttpClient::newHttpClient);
         this.pulses = pulses;
     }
 
@@ -90,9 +94,9 @@ public final class TestNode {
         return network.kafka(id);
     }
 
-    /** {@code http://host:port}, the same after a restart. */
+    /** Its URL, the same after a restart. */
     public String http() {
-        return "http://" + network.http(id);
+        return (security.isPresent() ? "https://" : "http://") + network.http(id);
     }
 
     /** How often it was started. */
@@ -197,6 +201,7 @@ public final class TestNode {
                 builder.option("--voters", voters);
             }
         }
+        security.ifPresent(files -> builder.option("--config", files.ofNode(id)));
         network.settings(id).forEach(builder::set);
         settings.forEach(builder::set);
         try {
@@ -404,6 +409,7 @@ public final class TestNode {
     }
 
     private JsonNode send(HttpRequest.Builder builder) throws IOException, InterruptedException {
+        security.ifPresent(files -> builder.header("Authorization", files.authorization()));
         HttpRequest request = builder.version(HttpClient.Version.HTTP_1_1).build();
         return JSON.readTree(
                 client.send(request, HttpResponse.BodyHandlers.ofString()).body());

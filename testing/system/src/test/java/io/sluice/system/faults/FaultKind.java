@@ -4,7 +4,7 @@ package io.sluice.system.faults;
 import io.sluice.system.cluster.TestNode;
 
 /** What can happen to a cluster. */
-enum FaultKind {
+public enum FaultKind {
     KILL("kill -9 of {0}"),
     KILL_TWICE("kill -9 of {0}, and again while it starts"),
     KILL_TWO("kill -9 of {0} and {1}"),
@@ -39,12 +39,12 @@ enum FaultKind {
     }
 
     /** In words. */
-    String describe(Object victim, Object other) {
+    public String describe(Object victim, Object other) {
         return text.replace("{0}", victim.toString()).replace("{1}", other.toString());
     }
 
     /** Whether the node has the kind of disk that this fault needs. */
-    boolean canHit(TestNode node) {
+    public boolean canHit(TestNode node) {
         return switch (this) {
             case SLOW_DISK -> node.canSlowDisk();
             case DISK_FULL -> node.canFillDisk();
@@ -60,7 +60,7 @@ enum FaultKind {
     }
 
     /** Whether replicas lose data, so that nothing of the kind may happen to another node until they are whole again. */
-    boolean damages() {
+    public boolean damages() {
         return this == WIPE || this == LOSE_TAIL || needsRepair();
     }
 

@@ -1,32 +1,28 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.system.faults;
 
-import static org.awaitility.Awaitility.await;
-
 import io.sluice.system.cluster.TestCluster;
 import io.sluice.system.cluster.TestNode;
 import io.sluice.system.workload.Workload;
-import io.sluice.testing.FaultyS3;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** Makes trouble, one at a time, ends it, and waits until every partition acknowledges again and no transaction hangs. What it chooses depends on the seed. */
 final class Faults {
     private static final int FEWEST_MS = 100;
     private static final int MOST_MS = Integer.getInteger("sluice.fault.ms", 4_000);
-    private static final int START_INTERRUPTED_MOST_MS = 2_000;
     private static final Duration BACK_WITHIN = Duration.ofMinutes(2);
 
     private final TestCluster cluster;
     private final Workload workload;
     private final Random random;
     private final Leaders leaders;
+    private final FaultInjector injector;
     private final List<FaultKind> wanted;
     private final List<FaultKind> possible;
     private final List<FaultKind> coming = new ArrayList<>();
@@ -37,6 +33,7 @@ final class Faults {
         this.workload = workload;
         this.random = new Random(seed);
         this.leaders = new Leaders(cluster, topic, workload.groups());
+        this.injector = new FaultInjector(cluster, random, () -> workload.awaitProgress(BACK_WITHIN));
         List<String> names =
                 List.of(System.getProperty("sluice.fault.kinds", "").split(","));
         this.wanted = Arrays.stream(FaultKind.values())
@@ -82,14 +79,14 @@ final class Faults {
         workload.note(text);
         workload.takeLongestGap();
         long began = System.nanoTime();
-        begin(kind, victim, other);
-        hold(holdMs);
+        if (kind == FaultKind.CHANGE_BYTES) {
+            workload.allowWrongCrcs();
+        }
+        injector.begin(kind, victim, other);
+        FaultInjector.hold(holdMs);
         workload.note("fault %d ends".formatted(number));
         try {
-            cluster.makeWhole();
-            if (kind.needsRepair()) {
-                SegmentFaults.awaitRepairs(victim);
-            }
+            injector.end(kind, victim);
             workload.awaitProgress(BACK_WITHIN);
             stableAfter.add(workload.awaitStable());
             workload.awaitTransactions(BACK_WITHIN);
@@ -105,7 +102,7 @@ final class Faults {
                 workload.takeLongestGap(),
                 stableAfter.get(stableAfter.size() - 1).toMillis(),
                 TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began) - holdMs);
-        hold(random.nextInt(FEWEST_MS * 5));
+        FaultInjector.hold(random.nextInt(FEWEST_MS * 5));
     }
 
     /** The leader of a partition, the controller, the coordinator of a group or of a transaction, or just any node. */
@@ -130,103 +127,5 @@ final class Faults {
         List<TestNode> others =
                 cluster.nodes().stream().filter(node -> node != victim).toList();
         return others.isEmpty() ? victim : others.get(random.nextInt(others.size()));
-    }
-
-    private void begin(FaultKind kind, TestNode victim, TestNode other) throws InterruptedException {
-        switch (kind) {
-            case KILL -> victim.kill();
-            case KILL_TWICE -> {
-                victim.kill();
-                victim.launch();
-                hold(random.nextInt(START_INTERRUPTED_MOST_MS));
-                victim.kill();
-            }
-            case KILL_TWO -> {
-                victim.kill();
-                other.kill();
-            }
-            case KILL_ALL -> cluster.nodes().forEach(TestNode::kill);
-            case STOP -> stop(victim);
-            case PAUSE -> victim.pause();
-            case PAUSE_AND_KILL -> {
-                victim.pause();
-                other.kill();
-            }
-            case PULSES -> victim.slowDown();
-            case SLOW_DISK -> victim.slowDownDisk();
-            case DISK_FULL -> victim.fillDisk();
-            case ISOLATE -> cluster.isolate(victim);
-            case ISOLATE_FROM_ALL -> {
-                cluster.isolate(victim);
-                cluster.isolateFromClients(victim);
-            }
-            case ISOLATE_AND_KILL -> {
-                cluster.isolate(victim);
-                other.kill();
-            }
-            case CUT_LINK -> cluster.cutBoth(victim, other);
-            case MUTE -> othersOf(victim).forEach(node -> cluster.cut(victim, node));
-            case DEAF -> othersOf(victim).forEach(node -> cluster.cut(node, victim));
-            case WIPE -> {
-                victim.kill();
-                victim.wipe();
-            }
-            case LOSE_TAIL -> {
-                victim.kill();
-                victim.loseTail(random);
-            }
-            case CHANGE_BYTES, LOSE_SEGMENTS, SHORTEN_SEGMENTS, KILL_DURING_REPAIR -> damage(kind, victim);
-            case STORE_DOWN -> disturbStore(FaultyS3.Condition.DOWN);
-            case STORE_SLOW -> disturbStore(FaultyS3.Condition.SLOW);
-            case STORE_LOSES_ANSWERS -> disturbStore(FaultyS3.Condition.LOSES_ANSWERS);
-            case STORE_SLOW_AND_KILL -> {
-                disturbStore(FaultyS3.Condition.SLOW);
-                victim.kill(); // its requests take effect after its death
-            }
-        }
-    }
-
-    private void stop(TestNode victim) {
-        // After an earlier fault it may be starting again, and only a node that serves stops cleanly.
-        cluster.makeWhole();
-        int code = victim.stop();
-        if (code != 0) {
-            throw new AssertionError(victim + " ended with exit code " + code + " after SIGTERM");
-        }
-    }
-
-    private void damage(FaultKind kind, TestNode victim) {
-        SegmentFaults segments = new SegmentFaults(victim, random);
-        if (kind == FaultKind.CHANGE_BYTES) {
-            workload.allowWrongCrcs();
-            segments.changeBytes();
-            return;
-        }
-        stop(victim);
-        if (kind == FaultKind.LOSE_SEGMENTS) {
-            segments.lose();
-        } else if (kind == FaultKind.SHORTEN_SEGMENTS) {
-            segments.shorten();
-        } else {
-            segments.shortenAndInterruptRepair();
-        }
-    }
-
-    /** Returns when the fault has hit a request, and producers have gone on in spite of it. */
-    private void disturbStore(FaultyS3.Condition condition) {
-        FaultyS3 store = cluster.store();
-        long before = store.disturbed();
-        store.become(condition);
-        await("a request meets the fault").atMost(BACK_WITHIN).until(() -> store.disturbed() > before);
-        workload.awaitProgress(BACK_WITHIN);
-    }
-
-    private List<TestNode> othersOf(TestNode victim) {
-        return cluster.nodes().stream().filter(node -> node != victim).toList();
-    }
-
-    /** Trouble lasts a while. */
-    private static void hold(int ms) throws InterruptedException {
-        var unused = new CountDownLatch(1).await(ms, TimeUnit.MILLISECONDS);
     }
 }

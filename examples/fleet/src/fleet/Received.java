@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.bench.fleet;
+package fleet;
 
-import fleet.Position;
 import java.util.HashMap;
 import java.util.Map;
 

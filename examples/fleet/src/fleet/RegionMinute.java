@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.bench.fleet;
+package fleet;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import fleet.Position;
 
 /** A row of the query in {@code fleet.sql}. */
 public record RegionMinute(
@@ -13,12 +12,12 @@ public record RegionMinute(
         long metres) {
     private static final long MINUTE_MS = 60_000;
 
-    static RegionMinute of(Position position) {
+    public static RegionMinute of(Position position) {
         long since = position.ts() - position.ts() % MINUTE_MS;
         return new RegionMinute(position.region(), since, 1, position.speed(), position.metres());
     }
 
-    RegionMinute plus(RegionMinute other) {
+    public RegionMinute plus(RegionMinute other) {
         return new RegionMinute(
                 region, since, positions + other.positions, speedSum + other.speedSum, metres + other.metres);
     }

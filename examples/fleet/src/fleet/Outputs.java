@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.bench.fleet;
+package fleet;
 
-import fleet.Position;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -24,8 +23,8 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** Reads the log and the sums with Kafka's client, and the table with {@code psql}, for an {@link Audit}. */
 public final class Outputs implements AutoCloseable {
-    static final String POSITIONS = "positions";
-    static final String SUMS = "region-minutes";
+    public static final String POSITIONS = "positions";
+    public static final String SUMS = "region-minutes";
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -69,7 +68,7 @@ public final class Outputs implements AutoCloseable {
     }
 
     /** The sum of one kind of offset over the partitions of the log. */
-    long offsets(OffsetSpec kind) throws ExecutionException, InterruptedException {
+    public long offsets(OffsetSpec kind) throws ExecutionException, InterruptedException {
         Map<TopicPartition, OffsetSpec> request =
                 partitions(sumsConsumer, POSITIONS).stream().collect(Collectors.toMap(key -> key, key -> kind));
         try (Admin admin = Admin.create(settings)) {
@@ -80,7 +79,7 @@ public final class Outputs implements AutoCloseable {
         }
     }
 
-    String query(String sql) throws IOException, InterruptedException {
+    public String query(String sql) throws IOException, InterruptedException {
         Process psql = new ProcessBuilder("psql", database, "--no-psqlrc", "-Atc", sql)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.bench.fleet;
+package fleet;
 
-import fleet.Position;
-import fleet.Traffic;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -17,7 +15,7 @@ import java.util.stream.Collectors;
 
 /**
  * Compares the outputs of the fleet with what the trucks got acknowledged. Give it the whole log first, and then the
- * other outputs.
+ * other outputs. A new check of one of these replaces the earlier one.
  *
  * <p>After a fault, a truck sends positions again, and the log may have one whose acknowledgement was lost. So the log
  * must have every acknowledged position, unchanged and in order, and the other outputs must follow from the log. In a
@@ -75,6 +73,10 @@ public final class Audit {
         compare("table", expected, rows.stream().collect(Collectors.toMap(Position::truck, row -> row)), row -> row);
     }
 
+    public long acknowledged() {
+        return acknowledged;
+    }
+
     /** How many more records the log has than were acknowledged. */
     public long surplus() {
         return log.positions() - acknowledged;
@@ -95,6 +97,8 @@ public final class Audit {
     }
 
     private <K, V> void compare(String output, Map<K, V> expected, Map<K, V> actual, Function<V, Object> view) {
+        counts.remove(output);
+        examples.remove(output);
         Set<K> keys = new HashSet<>(expected.keySet());
         keys.addAll(actual.keySet());
         keys.forEach(key -> expect(output, key, view.apply(expected.get(key)), view.apply(actual.get(key))));

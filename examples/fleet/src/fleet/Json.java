@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.bench.fleet;
+package fleet;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -7,17 +7,17 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /** Jackson without checked exceptions. It skips fields that a type does not have. */
-final class Json {
+public final class Json {
     private static final ObjectMapper MAPPER =
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     private Json() {}
 
-    static <T> T read(byte[] bytes, Class<T> type) {
+    public static <T> T read(byte[] bytes, Class<T> type) {
         return read(bytes, 0, bytes.length, type);
     }
 
-    static <T> T read(byte[] bytes, int from, int to, Class<T> type) {
+    public static <T> T read(byte[] bytes, int from, int to, Class<T> type) {
         try {
             return MAPPER.readValue(bytes, from, to - from, type);
         } catch (IOException e) {
@@ -25,7 +25,7 @@ final class Json {
         }
     }
 
-    static byte[] write(Object value) {
+    public static byte[] write(Object value) {
         try {
             return MAPPER.writeValueAsBytes(value);
         } catch (IOException e) {
