@@ -2,6 +2,8 @@
 -- Sums the positions of each region and minute, by the time of the truck. Running this again changes nothing.
 SET 'auto.offset.reset' = 'earliest';
 SET 'sluice.sql.names' = 'as_written';
+-- A query commits as early as it can by default, which sums of a minute do not need.
+SET 'commit.interval.ms' = '100';
 
 CREATE SOURCE STREAM IF NOT EXISTS positions (ts BIGINT, region STRING, speed BIGINT, metres BIGINT)
   WITH (kafka_topic = 'positions', value_format = 'JSON', timestamp = 'ts');

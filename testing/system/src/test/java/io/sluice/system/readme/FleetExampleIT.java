@@ -38,8 +38,17 @@ class FleetExampleIT {
             // Then
             assertThat(browser.screen().lines()).hasSize(CHECKS).allMatch(line -> line.startsWith("ok "));
             assertThat(fleet.screen()).contains("\"unacknowledged\":0,\"resent\":0,", "\"complete\":true");
+            assertThat(check(user, "")).contains("all agree", "the log has 0 more");
+            assertThat(check(user, "--seed 2 --page /dev/null || echo failed"))
+                    .contains("log: ", "page: " + TRUCKS + " differences", "failed");
         } finally {
             user.close();
         }
+    }
+
+    private static String check(NewUser user, String options) throws Exception {
+        Terminal check = user.type(". data/fleet/env && examples/fleet/launch Check " + options);
+        check.awaitEnd();
+        return check.screen();
     }
 }
