@@ -26,7 +26,7 @@ final class IntervalStore {
     static final long OPEN = Long.MAX_VALUE;
 
     private final KeyValueStore<Bytes, byte[]> latest;
-    private final CommitCache<Bytes, Latest> cache;
+    private final CommitCache<CacheKey, Latest> cache;
     private final KeyValueStore<Bytes, byte[]> earlier;
     private final TimeOrderedStore timers;
     private long expired = -1;
@@ -49,18 +49,18 @@ final class IntervalStore {
     }
 
     private static final class Latest extends CommitCache.Change {
-        final Bytes key;
+        final CacheKey key;
         /** Null if the key has none. */
         Interval interval;
 
-        Latest(Bytes key, Interval interval) {
+        Latest(CacheKey key, Interval interval) {
             this.key = key;
             this.interval = interval;
         }
 
         long bytes() {
             return CommitCache.bytes(
-                    key.get().length + (interval == null ? 0L : interval.value().get().length));
+                    key.bytes.length + (interval == null ? 0L : interval.value().get().length));
         }
     }
 
@@ -76,7 +76,9 @@ final class IntervalStore {
         latest = context.getStateStore(name);
         cache = context.getStateStore(name + "-latest");
         cache.open(
-                context, change -> latest.put(change.key, change.interval == null ? null : change.interval.stored()));
+                context,
+                change -> latest.put(
+                        Bytes.wrap(change.key.bytes), change.interval == null ? null : change.interval.stored()));
         earlier = context.getStateStore(name + "-earlier");
         timers = new TimeOrderedStore(context.getStateStore(name + "-timers"));
     }
@@ -97,10 +99,10 @@ final class IntervalStore {
 
     /** Null if the key has none. */
     Interval latest(byte[] key) {
-        Bytes wrapped = Bytes.wrap(key);
+        CacheKey wrapped = new CacheKey(key);
         Latest known = cache.get(wrapped);
         if (known == null) {
-            byte[] stored = latest.get(wrapped);
+            byte[] stored = latest.get(Bytes.wrap(key));
             known = new Latest(wrapped, stored == null ? null : Interval.of(stored));
             cache.keep(wrapped, known, known.bytes());
         }
@@ -108,7 +110,7 @@ final class IntervalStore {
     }
 
     private void setLatest(byte[] key, Interval interval) {
-        Bytes wrapped = Bytes.wrap(key);
+        CacheKey wrapped = new CacheKey(key);
         Latest known = cache.get(wrapped);
         Latest change = known == null ? new Latest(wrapped, null) : known;
         change.interval = interval;

@@ -4,7 +4,6 @@ package io.sluice.sql.topology;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
-import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.processor.api.ProcessorContext;
 import org.apache.kafka.streams.state.StoreBuilder;
@@ -25,7 +24,7 @@ final class JoinRows {
 
     private final TimeOrderedStore store;
     private final long span;
-    private final CommitCache<Bytes, Found> cache;
+    private final CommitCache<CacheKey, Found> cache;
 
     private static final class Found extends CommitCache.Change {
         /** Null if they are too many. */
@@ -50,7 +49,7 @@ final class JoinRows {
 
     void put(long period, byte[] entry, byte[] row) {
         store.put(period, entry, row);
-        Bytes group = group(period, entry);
+        CacheKey group = group(period, entry);
         Found found = cache.get(group);
         if (found != null && found.rows != null) {
             cache.remove(group);
@@ -59,7 +58,7 @@ final class JoinRows {
 
     /** Both entries are included. They differ only in their times and sequence numbers. */
     void forEach(long period, byte[] from, byte[] to, TimeOrderedStore.Visitor visitor) {
-        Bytes group = group(period, from);
+        CacheKey group = group(period, from);
         Found known = cache.get(group);
         Found found = known == null ? scan(period, from, group) : known;
         if (found.rows == null) {
@@ -73,10 +72,10 @@ final class JoinRows {
         }
     }
 
-    private Found scan(long period, byte[] entry, Bytes group) {
+    private Found scan(long period, byte[] entry, CacheKey group) {
         byte[] first = at(entry, Math.max(0, period - span), 0);
         Found found = new Found(store.list(period, first, at(entry, period, Long.MAX_VALUE), CACHED_BYTES_MAX));
-        long bytes = group.get().length;
+        long bytes = group.bytes.length;
         if (found.rows != null) {
             for (KeyValue<byte[], byte[]> row : found.rows) {
                 bytes += ROW_OVERHEAD_BYTES + row.key.length + row.value.length;
@@ -86,8 +85,8 @@ final class JoinRows {
         return found;
     }
 
-    private static Bytes group(long period, byte[] entry) {
-        return Bytes.wrap(at(entry, period, 0));
+    private static CacheKey group(long period, byte[] entry) {
+        return new CacheKey(at(entry, period, 0));
     }
 
     private static byte[] at(byte[] entry, long time, long sequence) {
