@@ -13,6 +13,7 @@ import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -67,15 +68,21 @@ public final class Outputs implements AutoCloseable {
                 .toList();
     }
 
-    /** The sum of one kind of offset over the partitions of the log. */
-    public long offsets(OffsetSpec kind) throws ExecutionException, InterruptedException {
+    /** How many records of the log the archive has. */
+    public long archived() throws ExecutionException, InterruptedException {
+        return offsets(OffsetSpec.latestTiered()).map(last -> last + 1).sum();
+    }
+
+    /** How many of them have left the disk. */
+    public long onlyArchived() throws ExecutionException, InterruptedException {
+        return offsets(OffsetSpec.earliestLocal()).sum();
+    }
+
+    private LongStream offsets(OffsetSpec kind) throws ExecutionException, InterruptedException {
         Map<TopicPartition, OffsetSpec> request =
                 partitions(sumsConsumer, POSITIONS).stream().collect(Collectors.toMap(key -> key, key -> kind));
         try (Admin admin = Admin.create(settings)) {
-            return admin.listOffsets(request).all().get().values().stream()
-                    .mapToLong(ListOffsetsResultInfo::offset)
-                    .filter(offset -> offset > 0)
-                    .sum();
+            return admin.listOffsets(request).all().get().values().stream().mapToLong(ListOffsetsResultInfo::offset);
         }
     }
 

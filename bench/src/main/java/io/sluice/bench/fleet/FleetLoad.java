@@ -25,7 +25,6 @@ import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
-import org.apache.kafka.clients.admin.OffsetSpec;
 
 /**
  * Drives the example's trucks against servers that run, prints figures for each interval, and audits the outputs. Only
@@ -170,8 +169,8 @@ public final class FleetLoad {
         awaitOutputs(acknowledged);
 
         // The offsets are read first, so that these records can only have come from the archive.
-        long archived = outputs.offsets(OffsetSpec.latestTiered());
-        long onlyArchived = outputs.offsets(OffsetSpec.earliestLocal());
+        long archived = outputs.archived();
+        long onlyArchived = outputs.onlyArchived();
         Audit audit = new Audit(SEED);
         outputs.readLog(audit);
         audit.checkLog(acknowledged);
