@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * Follows the positions of examples/fleet as its two pages do, with grants: fleet.mjs FOLDER TRUCK URL[,URL...]
- * It appends them to the files "map" and "customer". The file "progress" has the time that every truck on the map has reached.
+ * It appends them to the files "map" and "customer". The file "progress" has the time that all trucks have reached.
  */
 import { appendFileSync, renameSync, writeFileSync } from 'node:fs';
 import { fail, say } from './checked.mjs';
