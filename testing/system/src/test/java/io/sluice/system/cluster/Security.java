@@ -19,7 +19,7 @@ import java.util.Properties;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** The files that {@code sluice security init} has written for a {@link TestCluster}, and the administrator's login. */
+/** The files that {@code sluice security init} has written, and the administrator's login. */
 public record Security(Path folder) {
     static Security init(Path folder, List<String> hosts) {
         LoadedCli.run(ConnectNode.command("security", "init", folder.toString(), "--host", String.join(",", hosts)));
@@ -58,7 +58,7 @@ public record Security(Path folder) {
         }
     }
 
-    HttpClient httpClient() {
+    public HttpClient httpClient() {
         try (InputStream pem = Files.newInputStream(authority())) {
             KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
             trusted.load(null, null);
