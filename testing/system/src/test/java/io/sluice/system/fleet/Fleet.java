@@ -117,7 +117,7 @@ final class Fleet implements AutoCloseable {
         return summary;
     }
 
-    /** Waits until no disk has a position any more, so that a reader gets them all from the archive. */
+    /** Waits until no leader's disk has a position any more, so that a reader gets them all from the archive. */
     void awaitArchived() {
         awaiting("all positions have left the disks")
                 .untilAsserted(() -> assertThat(offsets("positions", PARTITIONS, OffsetSpec.earliestLocal()))

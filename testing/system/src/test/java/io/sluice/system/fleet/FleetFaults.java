@@ -9,13 +9,14 @@ import io.sluice.system.cluster.TestCluster;
 import io.sluice.system.cluster.TestNode;
 import io.sluice.system.faults.FaultInjector;
 import io.sluice.system.faults.FaultKind;
+import io.sluice.testing.Requirement;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.Stream;
 
 /** Draws the faults of a cluster and those of its pipeline. Every kind comes once before one comes again. */
 final class FleetFaults {
@@ -45,13 +46,17 @@ final class FleetFaults {
         this.fleet = fleet;
         this.random = new Random(seed);
         this.injector = new FaultInjector(cluster, random, fleet::awaitMap);
-        Stream.of(FaultKind.values())
-                .filter(kind -> kind.canHit(cluster.node(1)))
-                .forEach(kinds::add);
+        kinds.addAll(EnumSet.complementOf(EnumSet.of(FaultKind.DISK_FULL)));
         kinds.addAll(List.of(PipelineFault.values()));
         List<String> wanted =
                 List.of(System.getProperty("sluice.fault.kinds", "").split(","));
         kinds.removeIf(kind -> !wanted.contains("") && !wanted.contains(kind.name()));
+        if (!wanted.contains("")) {
+            assertThat(kinds).as("sluice.fault.kinds").map(Enum::name).containsAll(wanted);
+        }
+        Requirement.check(
+                "cgroup v1 for a slow disk",
+                !kinds.contains(FaultKind.SLOW_DISK) || cluster.node(1).canSlowDisk());
     }
 
     boolean hasMadeEveryKind() {

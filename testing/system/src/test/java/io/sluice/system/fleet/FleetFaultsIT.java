@@ -2,6 +2,7 @@
 package io.sluice.system.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.sluice.system.broker.JvmOptions;
 import io.sluice.system.clients.Postgres;
@@ -70,6 +71,11 @@ class FleetFaultsIT {
             long reads = cluster.segmentReads();
             System.out.println(fleet.check());
             assertThat(cluster.segmentReads()).as("reads from the store").isGreaterThan(reads);
+            await("a scheduled backup").atMost(Duration.ofMinutes(4)).untilAsserted(() -> assertThat(ConnectNode.JSON
+                            .readTree(fleet.sluice("backup list --json"))
+                            .get("backups")
+                            .findValuesAsText("name"))
+                    .anyMatch(name -> !name.startsWith("fault-")));
             fleet.sluice("backup create last");
             assertThat(fleet.sluice("backup verify last")).contains("no damage");
         }
