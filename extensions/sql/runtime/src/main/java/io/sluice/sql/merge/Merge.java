@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.function.Predicate;
 
 /**
  * Gives the oldest among the first rows of all partitions. An empty queue may still get an older row, so the oldest
@@ -126,12 +127,16 @@ public final class Merge {
                     .filter(queue -> awaitedMoment(queue) <= Math.min(known, first.arrival()))
                     .orElse(null);
         }
-        // A join keeps the versions of a table, so its rows may always pass those of a stream.
+        Predicate<PartitionQueue> isHeld =
+                queue -> queue.arrival() + HELD_MS + waits.oldMs() < Math.min(known, first.arrival());
+        if (!isOrderNeeded) {
+            return heads.stream().filter(isHeld).min(this::compare).orElse(null);
+        }
+        // A join keeps the versions of a table, so its rows may pass those of a stream, but not each other.
         return heads.stream()
-                .filter(queue -> !isOrderNeeded
-                        || (queue.reader().isTable() && !first.reader().isTable()))
-                .filter(queue -> queue.arrival() + HELD_MS + waits.oldMs() < Math.min(known, first.arrival()))
+                .filter(queue -> queue.reader().isTable())
                 .min(this::compare)
+                .filter(isHeld)
                 .orElse(null);
     }
 

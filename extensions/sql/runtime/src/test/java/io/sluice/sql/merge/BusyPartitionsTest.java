@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.sql.source.Key;
 import io.sluice.sql.source.SourceRow;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -33,6 +34,30 @@ class BusyPartitionsTest {
     void aStreamPassesATableThatIsWrittenAllTheTime(int inOpenTransactions) {
         assertThat(passesBeside(queue(true, 2 * TIME), Order.UNORDERED, inOpenTransactions))
                 .isTrue();
+    }
+
+    @Test
+    void theRowsOfATablePassABusyStreamInTheirOwnOrder() {
+        PartitionQueue stream = queue(false, 5);
+        PartitionQueue newer = queue(true, 2 * TIME);
+        PartitionQueue older = queue(true, TIME);
+        queue(false, TIME);
+        List<Long> passed = new ArrayList<>();
+
+        add(newer, 0);
+        for (int i = 0; i < 100; i++) {
+            now += 100;
+            add(stream, i);
+            if (i == 5) {
+                add(older, 0);
+            }
+            merge.queues().forEach(queue -> queue.endsAt(new End(queue.fetched(), now, End.Writers.NONE), now));
+            for (merge.refresh(); merge.peek() != null; merge.remove()) {
+                passed.add(merge.peek().time());
+            }
+        }
+
+        assertThat(passed).filteredOn(time -> time >= TIME).containsExactly(TIME, 2 * TIME);
     }
 
     @Test
