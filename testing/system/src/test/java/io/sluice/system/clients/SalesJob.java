@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.sluice.testing.Checkout;
 import io.sluice.testing.Seed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +40,7 @@ final class SalesJob implements Pipeline, AutoCloseable {
     private final String bootstrap;
     private final Reference reference;
     private final Path folder;
-    private final List<String> guide = Files.readAllLines(Examples.file("../docs/guides/flink-and-spark.md"));
+    private final List<String> guide = Files.readAllLines(Checkout.file("docs/guides/flink-and-spark.md"));
     private final KafkaProducer<String, String> producer;
     private final Daemon job;
     private LocalDateTime now = LocalDateTime.of(2026, 1, 5, 11, 0);
@@ -67,7 +68,7 @@ final class SalesJob implements Pipeline, AutoCloseable {
                 .replace("target/checkpoints", folder.toString())
                 // The kill must reach the JVM, which then leaves its temporary files behind.
                 .replace("java -cp", "exec java -XX:TieredStopAtLevel=1 -Djava.io.tmpdir=" + folder + " -cp");
-        return Command.of("sh", "-ec", "cd ..; " + line)
+        return Command.of("sh", "-ec", "cd \"$0\"; " + line, Checkout.file("").toString())
                 .withEnvironment("SLUICE_BOOTSTRAP", bootstrap)
                 .withEnvironment("SPARK_LOCAL_IP", "127.0.0.1");
     }
