@@ -79,12 +79,23 @@ final class Fleet implements AutoCloseable {
 
     /** Runs a command as the administrator, and returns its output. */
     String sluice(String words) {
-        return String.join(
-                "\n",
-                LoadedCli.run(Command.of(launcher.toString())
-                        .with(words.split(" "))
-                        .with("--bootstrap", cluster.bootstrap(), "--timeout", "" + WITHIN.toSeconds())
-                        .with("--client-config", cluster.security().clientFile().toString())));
+        return String.join("\n", LoadedCli.run(asAdministrator(words)));
+    }
+
+    /** Creates a backup, and fails unless it is whole. */
+    void backUp(String name) {
+        backupJob("create " + name);
+        assertThat(backupJob("verify " + name)).contains("no damage");
+    }
+
+    /** The cluster runs one job at a time, and a scheduled backup can start at any moment. */
+    private String backupJob(String words) {
+        Command.Result result = awaiting("backup " + words)
+                .until(
+                        () -> LoadedCli.tryRun(asAdministrator("backup " + words)),
+                        tried -> !tried.errors().contains("Try again when it has ended"));
+        assertThat(result.exitCode()).as("exit code of %s", result).isZero();
+        return String.join("\n", result.lines());
     }
 
     /** Waits until the map shows every truck at a later time than now. */
@@ -173,6 +184,13 @@ final class Fleet implements AutoCloseable {
                 .ignoreExceptions()
                 .failFast(() ->
                         assertThat(running).as("the clients in %s", folder).allMatch(Process::isAlive));
+    }
+
+    private Command asAdministrator(String words) {
+        return Command.of(launcher.toString())
+                .with(words.split(" "))
+                .with("--bootstrap", cluster.bootstrap(), "--timeout", "" + WITHIN.toSeconds())
+                .with("--client-config", cluster.security().clientFile().toString());
     }
 
     private Command example(String script, String... words) {

@@ -114,10 +114,7 @@ final class FleetFaults {
                 fleet.awaitMap();
                 fleet.sluice("cluster voters 1,2,3");
             }
-            case BACK_UP -> {
-                fleet.sluice("backup create fault-" + number);
-                assertThat(fleet.sluice("backup verify fault-" + number)).contains("no damage");
-            }
+            case BACK_UP -> fleet.backUp("fault-" + number);
         }
     }
 

@@ -76,8 +76,7 @@ class FleetFaultsIT {
                             .get("backups")
                             .findValuesAsText("name"))
                     .anyMatch(name -> !name.startsWith("fault-")));
-            fleet.sluice("backup create last");
-            assertThat(fleet.sluice("backup verify last")).contains("no damage");
+            fleet.backUp("last");
         }
     }
 }
