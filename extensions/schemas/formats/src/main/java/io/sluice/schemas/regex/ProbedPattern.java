@@ -19,7 +19,7 @@ public final class ProbedPattern {
 
     private static final Pattern QUOTED = Pattern.compile("(?s)\\\\Q(.*?)(?:\\\\E|\\z)|\\\\.");
     private static final Pattern FREE_SPACING = Pattern.compile("\\(\\?([a-zA-Z]*)x([a-zA-Z]*)\\)");
-    private static final Pattern SPACING = Pattern.compile("(\\\\c?(?s:.))|\\s+|#.*");
+    private static final Pattern SPACING = Pattern.compile("(\\\\c?(?s:.))|(\\[(?:\\s|#.*+)++\\^)|\\s+|#.*");
     private static final Pattern IN_CLASS = Pattern.compile("(?s)" + ESCAPE + "|" + CLASS_START + "|.");
     private static final Pattern OUTSIDE = Pattern.compile("(?s)"
             + "(?<empty>[$^]|\\\\(?:b\\{g}|[AGZzbB]|k<\\w+>|[1-9]\\d*))(?<repeated>(?=[?*+{]))?"
@@ -59,18 +59,21 @@ public final class ProbedPattern {
         String unquoted = QUOTED.matcher(pattern).replaceAll(found -> Matcher.quoteReplacement(unquote(found)));
         Matcher flags = FREE_SPACING.matcher(unquoted);
         return flags.lookingAt()
-                ? SPACING.matcher(flags.replaceFirst("(?$1$2)")).replaceAll("$1")
+                ? SPACING.matcher(flags.replaceFirst("(?$1$2)")).replaceAll(ProbedPattern::unspace)
                 : unquoted;
     }
 
+    /** A caret negates a class only if nothing stands between it and the bracket. */
+    private static String unspace(MatchResult found) {
+        return found.group(2) == null ? "$1" : Matcher.quoteReplacement("[\\^");
+    }
+
+    /** A quoted line break stays one, because it ends a comment. A first digit must not extend an escape before it. */
     private static String unquote(MatchResult found) {
-        if (found.group(1) == null) {
-            return found.group();
-        }
-        StringBuilder escaped = new StringBuilder();
-        found.group(1).codePoints().forEach(point -> escaped.append("\\x{")
-                .append(Integer.toHexString(point))
-                .append('}'));
-        return escaped.toString();
+        return found.group(1) == null
+                ? found.group()
+                : found.group(1)
+                        .replaceAll("[\\p{ASCII}&&\\P{Alnum}]", "\\\\$0")
+                        .replaceFirst("^\\d", "\\\\x3$0");
     }
 }

@@ -11,6 +11,8 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ProbedPatternTest {
     private static final List<String> PARTS = List.of(
@@ -26,17 +28,37 @@ class ProbedPatternTest {
         for (int i = 0; i < 50_000; i++) {
             String written = (i % 5 == 0 ? "(?x) " : "") + any(PARTS);
             String text = any(CHARACTERS);
-            Pattern plain;
+            List<String> expected;
             try {
-                plain = Pattern.compile(written);
-            } catch (PatternSyntaxException invalid) {
+                expected = matches(Pattern.compile(written), text);
+            } catch (PatternSyntaxException | NullPointerException invalid) {
+                // Java accepts some classes that end in &&, and then fails to match with them.
                 continue;
             }
 
             assertThat(matches(ProbedPattern.compile(written), text))
                     .as("%s in %s", written, text)
-                    .isEqualTo(matches(plain, text));
+                    .isEqualTo(expected);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "(?x)[ ^+]",
+                "(?x)[#\n^+]",
+                "(?x)#\\Q\n+",
+                "(?x)#\\Q\r\\E\\+",
+                "(?x)\\Q# \n\\E",
+                "(#)?\\1?\\Q1\\E",
+                "\\01\\Q1\\E|\\+"
+            })
+    void quotesAndFreeSpacesChangeNoMatch(String written) {
+        String text = "+# \n1\t";
+
+        assertThat(matches(ProbedPattern.compile(written), text))
+                .isNotEmpty()
+                .isEqualTo(matches(Pattern.compile(written), text));
     }
 
     private String any(List<String> parts) {
