@@ -304,7 +304,11 @@ public final class Inspection {
             if (!isPlausible(header) || header.baseOffset() < accepted.to() || header.baseOffset() >= offsetLimit) {
                 continue;
             }
-            Verdict verdict = torn ? Verdict.UNKNOWN : skipped.judge((int) position, header.baseOffset());
+            long baseOffset = header.baseOffset();
+            Verdict verdict = torn ? Verdict.UNKNOWN : skipped.judge((int) position, baseOffset);
+            if (verdict == Verdict.CONTRADICTED && skipped.holds(baseOffset) && !isFollowed((int) position, true)) {
+                continue;
+            }
             if (position == first || verdict == Verdict.CONFIRMED || isFollowed((int) position, false)) {
                 // Only its CRC tells a batch with a wrong length from a torn one that has batches in its values.
                 if (torn && !window.isCrcValid(damaged, (int) position - damaged)) {

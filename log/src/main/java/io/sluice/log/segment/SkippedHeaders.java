@@ -28,12 +28,19 @@ final class SkippedHeaders {
     /** What may follow the last header. There are several if its number of records and its last offset disagree. */
     private List<Long> offsets;
 
+    /** Where the batches at the start of the hole end whose CRC is right, and the lowest offset that can follow them. */
+    private long wholeUntil;
+
+    private long lowestOffset;
+
     /** Begins where the last intact batch ends. */
     SkippedHeaders(FileWindow window, int position, long offset, boolean dense) {
         this.window = window;
         this.position = position;
         this.offsets = List.of(offset);
         this.dense = dense;
+        this.wholeUntil = position;
+        this.lowestOffset = offset;
     }
 
     /** Judges the offset of a batch behind the start of the hole. The positions must not fall from call to call. */
@@ -51,6 +58,11 @@ final class SkippedHeaders {
         return offsets.contains(baseOffset) ? Verdict.CONFIRMED : Verdict.CONTRADICTED;
     }
 
+    /** Whether the offset that was judged last belongs to a batch in the hole. No gap of compaction explains that. */
+    boolean holds(long baseOffset) {
+        return baseOffset < lowestOffset;
+    }
+
     private void pass(int start) throws IOException {
         Batch header = window.header(start, false);
         long base = header.baseOffset();
@@ -59,7 +71,12 @@ final class SkippedHeaders {
                 ? Stream.of(base)
                 : Stream.concat(dense ? Stream.empty() : Stream.of(base), offsets.stream());
         long end = (long) start + Math.max(BatchHeader.SIZE, header.sizeInBytes());
-        List<Integer> spans = spans(start, end, (int) span(header), header.recordCount());
+        int claimed = (int) span(header);
+        List<Integer> spans = spans(start, end, claimed, header.recordCount());
+        if (start == wholeUntil && end <= window.size() && window.isCrcValid(start, (int) end - start)) {
+            wholeUntil = end;
+            lowestOffset += claimed;
+        }
         offsets = bases.flatMap(one -> spans.stream().map(span -> one + span))
                 .distinct()
                 .limit(OFFSETS_MAX)

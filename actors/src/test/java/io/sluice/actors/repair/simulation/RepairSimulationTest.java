@@ -118,7 +118,8 @@ class RepairSimulationTest {
         "138549, a raised offset in the last batch in the life after a torn history",
         "170971, an intact last batch after two different raised offsets",
         "202194, a raised offset of a marker at the end of a segment with a gap",
-        "215831, a raised offset in the last batch of a listed segment without a fingerprint"
+        "215831, a raised offset in the last batch of a listed segment without a fingerprint",
+        "82319, a lowered offset right after a raised one in a listed segment without a fingerprint"
     })
     void rareDamageIsRepaired(long seed, String damage) {
         assertThatCode(() -> run(seed, RepairMistake.NONE, null)).as(damage).doesNotThrowAnyException();
