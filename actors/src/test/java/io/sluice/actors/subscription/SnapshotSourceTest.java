@@ -246,7 +246,9 @@ class SnapshotSourceTest {
         open();
         write("a=1");
         Subscriber behind = caughtUp(RecordFilter.ALL);
-        IntStream.range(0, 10).forEach(i -> write("b=" + LARGE));
+        // However small its buffer is, the reader may hold two gathered batches: one there, and one in the stream.
+        IntStream.range(0, 3 * SubscriptionSettings.GATHERED_BYTES / LARGE.length())
+                .forEach(i -> write("b=" + LARGE));
         long last = write("c=1");
 
         // When
