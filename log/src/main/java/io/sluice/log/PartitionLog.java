@@ -159,7 +159,7 @@ public final class PartitionLog implements AutoCloseable {
      * @throws LogWriteException nothing was written, the log goes on: see the class comment
      */
     public void write() throws IOException {
-        writer.write(config);
+        writer.write(config, logStartOffset);
     }
 
     /** Forgets what is prepared, as if it had never come. The buffers belong to their owners again. */

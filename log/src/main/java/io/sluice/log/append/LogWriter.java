@@ -126,7 +126,7 @@ public final class LogWriter {
     }
 
     /** See {@link io.sluice.log.PartitionLog#write}. */
-    public void write(LogConfig config) throws IOException {
+    public void write(LogConfig config, long logStartOffset) throws IOException {
         requireIntact();
         if (pending.isEmpty()) {
             return;
@@ -138,6 +138,10 @@ public final class LogWriter {
         boolean followsRoll = activeBefore.sizeBytes() == 0 && segments.array().length > 1;
         try {
             changed = true;
+            if (segments.lastWithBatches() == null && pending.baseOffset(0) > logEndOffset) {
+                // A follower begins with a gap, so the name of its first segment will not tell the log start.
+                folder.writeLogStart(logStartOffset, true);
+            }
             announceBatches();
             checkpoints.beforeWrite();
             for (int first = 0; first < pending.bufferCount(); ) {

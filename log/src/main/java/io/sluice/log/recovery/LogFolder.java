@@ -95,10 +95,10 @@ public final class LogFolder {
         files.delete(folder.resolve(CLEAN_STOP));
     }
 
-    /** @return 0 if the file is missing or damaged */
+    /** @return -1 if the file is missing or damaged */
     long readLogStart() throws IOException {
         long[] values = readValues(LOG_START, 1);
-        return values == null ? 0 : values[0];
+        return values == null ? -1 : values[0];
     }
 
     /** @param durable after a power loss too */

@@ -93,7 +93,8 @@ public final class Recovery {
         hasList = !listed.isEmpty();
         gapsAreTears = list.hasAllGaps() || (!compacted && hasList);
         TierFile tier = folder.readTier();
-        logStart = Math.max(folder.readLogStart(), tier.logStartOffset());
+        long storedStart = folder.readLogStart();
+        logStart = Math.max(storedStart, tier.logStartOffset());
         long localStart = Math.max(logStart, tier.evictedBefore());
         logs.addAll(FoundSegment.match(sizes, listed, localStart));
         dropBelow(localStart);
@@ -112,7 +113,7 @@ public final class Recovery {
         epochsKnownBelow = usesCopy ? Math.min(recoveryPoint, list.endOffset()) : recoveryPoint;
         openAll(clean ? stop : null);
         long forcedUpTo = Math.min(recoveryPoint, endOffset);
-        logStart = settleStart(tier.evictedBefore());
+        logStart = settleStart(tier.evictedBefore(), compacted && storedStart >= 0);
         unlistDeleted(sizes, listed);
         if (!clean) {
             judgeEnd(stop);
@@ -174,8 +175,12 @@ public final class Recovery {
         return first < endOffset && history.lastEpoch() >= 0 && history.epochAt(first) < 0;
     }
 
-    /** Drops the segments if none has a record of the local log, and returns the log start. */
-    private long settleStart(long evictedBefore) throws IOException {
+    /**
+     * Drops the segments if none has a record of the local log, and returns the log start.
+     *
+     * @param mayBeginWithGap a reader below the first segment has missed nothing, and must not be out of range
+     */
+    private long settleStart(long evictedBefore, boolean mayBeginWithGap) throws IOException {
         boolean hasHistory = evictedBefore > logStart;
         if (hasHistory ? endOffset <= evictedBefore : endOffset < logStart) {
             if (!segments.isEmpty()) {
@@ -188,7 +193,7 @@ public final class Recovery {
             lastEpoch = -1;
             endOffset = Math.max(logStart, evictedBefore);
         }
-        return hasHistory || segments.isEmpty()
+        return hasHistory || mayBeginWithGap || segments.isEmpty()
                 ? logStart
                 : Math.min(endOffset, Math.max(logStart, segments.get(0).baseOffset()));
     }

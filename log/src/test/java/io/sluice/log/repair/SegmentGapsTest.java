@@ -21,6 +21,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recovery tells a segment that a power loss has taken from a gap that belongs to the log. A segment has two batches. */
@@ -109,6 +110,28 @@ class SegmentGapsTest {
         append(replica, 10, 11, 12, 13, 14);
 
         assertLosesOnlyItsEnd(replica, 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1", "0, 3000000000", "7, 10"})
+    void aGapBeforeTheFirstBatchDoesNotMoveTheLogStart(long start, long first) throws IOException {
+        Replica replica = new Replica(new MemoryFiles(), COMPACTED);
+        if (start > 0) {
+            replica.log.restartAt(start, -1);
+        }
+
+        append(replica, first, first + 1, first + 2);
+
+        Random random = new Random(1);
+        for (int loss = 0; loss < 100; loss++) {
+            Replica after = new Replica(replica.files.afterPowerLoss(random), COMPACTED);
+            assertThat(after.view().logStartOffset()).isEqualTo(start);
+        }
+        assertLosesOnlyItsEnd(replica, 0);
+        replica.log.close();
+        Replica reopened = new Replica(replica.files, COMPACTED);
+        assertThat(reopened.view().logStartOffset()).isEqualTo(start);
+        assertThat(reopened.served()).containsOnlyKeys(first, first + 1, first + 2);
     }
 
     @Test
