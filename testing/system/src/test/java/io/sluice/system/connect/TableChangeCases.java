@@ -111,6 +111,18 @@ abstract class TableChangeCases extends JdbcSinkCases {
     }
 
     @Test
+    void aTruncateThatOvertakesTheFirstRowIsAnnounced() {
+        sluice.node
+                .send("POST", "/v1/topics", Map.of("name", "early", "partitions", 2))
+                .ok();
+        send("early", "s.early", "t", 0, "");
+
+        createSink("early", "early", "table", "early");
+
+        expectWarnings("may get rows that a TRUNCATE has removed from s.early");
+    }
+
+    @Test
     void aSinkSaysThatItsTransformationDropsTruncate() {
         sluice.createTopics("flat");
 

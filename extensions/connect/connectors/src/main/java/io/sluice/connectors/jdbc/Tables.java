@@ -147,6 +147,10 @@ final class Tables {
             target = load(source, change);
         }
         if (target.table == null) {
+            if (change.isTruncate() && !topics.hasOnePartition(source.topic())) {
+                warnings.add("A new table may get rows that a TRUNCATE has removed from " + source
+                        + ", because partitions have no common order. Delete them");
+            }
             return null;
         } else if (change.isTruncate()) {
             targets.remove(source); // It has no key, from which pk.mode could have taken that of the table.
