@@ -60,6 +60,24 @@ abstract class TableChangeCases extends JdbcSinkCases {
     }
 
     @Test
+    void aColumnIsAnnouncedIfANewerRowHasCreatedTheTable() {
+        // Another partition can bring these rows in this order.
+        String envelope = """
+                {'schema':{'type':'struct','fields':[{'field':'op','type':'string'},{'field':'ts_us','type':'int64'},
+                  {'field':'source','type':'struct','fields':[{'field':'connector','type':'string'}]},
+                  {'field':'after','type':'struct','fields':[{'field':'id','type':'int32'}%s]}]},
+                 'payload':{'op':'c','ts_us':%d,'source':{'connector':'postgresql'},'after':%s}}""";
+        sluice.createTopics("late");
+        sluice.send("late", "{'id':2}", envelope.formatted(",{'field':'n','type':'int32'}", 2, "{'id':2,'n':7}"));
+        sluice.send("late", "{'id':1}", envelope.formatted("", 1, "{'id':1}"));
+
+        createSink("late", "late", "value.converter", JSON);
+
+        expect("SELECT id, coalesce(n, -1) FROM late ORDER BY id", "1|-1", "2|7");
+        expectWarnings("late.n was added");
+    }
+
+    @Test
     void aSourceSurvivesTruncateInACompactedTopic() throws Exception {
         String topic = "packed." + schema() + ".packed";
         sql("shop", "CREATE TABLE packed (id int PRIMARY KEY); INSERT INTO packed VALUES (1)");

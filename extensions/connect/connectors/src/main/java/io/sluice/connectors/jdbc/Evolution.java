@@ -42,18 +42,18 @@ record Evolution(Database database, Options options, Routes routes, Warnings war
         return false;
     }
 
-    /** Warns of dropped columns. Partitions have no common order, so the change may be older than the stored fields. */
+    /** Warns of dropped and added columns. Partitions have no common order, so the change may be older than the stored fields. */
     void compareFields(SourceTable source, Table table, Change change) throws SQLException {
         var seen =
                 new Routes.Fields(fields(change), readAtMicros(change.record().value()));
-        Routes.Fields stored = routes.fields(source).orElse(new Routes.Fields(Set.of(), Long.MIN_VALUE));
+        database.lock(table.name());
+        Routes.Fields stored = routes.fields(source).orElse(seen);
         boolean isNewer = seen.micros() >= stored.micros();
-        for (String field : (isNewer ? stored : seen).names()) {
-            if (!(isNewer ? seen : stored).names().contains(field) && table.has(field)) {
-                warnings.add("The column " + table.name() + "." + field + " keeps old values, because the source has"
-                        + " dropped or renamed it. Drop it, or move its values");
-            }
+        warnOfDifferences(table, (isNewer ? stored : seen).names(), (isNewer ? seen : stored).names());
+        if (isNewer) {
+            routes.store(source, seen);
         }
+        database.commitAndUnlock();
         for (String field : TableDefinition.keys(change)) {
             if (options.mode != Action.INSERT && table.keySize() > 0 && table.has(field) && !table.isKey(field)) {
                 warnings.add("The column " + table.name() + "." + field + " is in the source's key, but not in the"
@@ -75,10 +75,27 @@ record Evolution(Database database, Options options, Routes routes, Warnings war
             warnings.add("The key of " + table.name() + " has more columns than the source's, so an update may leave"
                     + " the old row. Give both tables the same primary key");
         }
-        if (isNewer) {
-            routes.store(source, seen);
+    }
+
+    private void warnOfDifferences(Table table, Set<String> older, Set<String> newer) throws SQLException {
+        for (String field : older) {
+            if (!newer.contains(field) && table.has(field)) {
+                warnings.add("The column " + table.name() + "." + field + " keeps old values, because the source has"
+                        + " dropped or renamed it. Drop it, or move its values");
+            }
         }
-        database.connection().commit();
+        for (String field : newer) {
+            // If a newer row has created the table, the sink never has to add the column.
+            if (!older.contains(field) && table.has(field) && database.wasCreatedBySink(table.name())) {
+                warnOfAdded(table, field);
+            }
+        }
+    }
+
+    /** A schema's default does not say what existing rows got: it may be newer than the column, or stand for now(). */
+    private void warnOfAdded(Table table, String field) throws SQLException {
+        warnings.add("The column " + table.name() + "." + options.names.fold(field) + " was added, and is NULL in"
+                + " older rows. If the source gave them values, by a default or a rename, set these in the target");
     }
 
     static Set<String> fields(Change change) {
@@ -109,9 +126,7 @@ record Evolution(Database database, Options options, Routes routes, Warnings war
                                             + ", rename that instead"),
                     statement);
         }
-        // A schema's default does not say what existing rows got: it may be newer than the column, or stand for now().
-        warnings.add(column + " was added, and is NULL in older rows. If the source gave them values, by a default or"
-                + " a rename, set these in the target");
+        warnOfAdded(table, field);
         database.alter(table, statement, column + " is missing");
         return true;
     }
