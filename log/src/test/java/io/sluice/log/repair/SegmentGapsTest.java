@@ -135,6 +135,34 @@ class SegmentGapsTest {
     }
 
     @Test
+    void aLogThatIsNotCompactedStartsWithItsFirstSegment() throws IOException {
+        Replica replica = flushed(10, 11);
+
+        Replica after = new Replica(
+                replica.files.afterProcessDeath(),
+                new TestConfig().segmentBytes(150).build());
+
+        assertThat(after.view().logStartOffset()).isEqualTo(10);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyTheListTellsALostFirstSegmentFromAGap(boolean hasList) throws IOException {
+        Replica replica = flushed(10, 11, 12, 13);
+        MemoryFiles files = replica.files.afterProcessDeath();
+        files.delete(replica.segments().get(0));
+        if (!hasList) {
+            files.delete(Replica.FOLDER.resolve(SegmentList.FILE));
+        }
+
+        Replica after = new Replica(files, COMPACTED);
+
+        assertThat(after.view().logStartOffset()).isZero();
+        assertThat(after.view().damage()).hasSize(hasList ? 1 : 0);
+        assertThat(after.served()).containsOnlyKeys(12L, 13L);
+    }
+
+    @Test
     void theUnforcedListOfAShutdownIsNotReliedOn() throws IOException {
         Replica closed = flushed(0);
         closed.log.close();
