@@ -41,10 +41,10 @@ ROWS = [
 
 rows = []
 for what, workload, figure, (name, how) in ROWS:
-    ours, theirs = (values(broker, workload, figure) for broker in ("sluice", "kafka"))
-    if ours:
-        rows.append((what, name, number(how(ours)), number(how(theirs) if theirs else None), len(ours)))
-print_table(("what", "", "Sluice", "Kafka", "n"), rows)
+    brokers = [values(broker, workload, figure) for broker in ("sluice", "kafka")]
+    if any(brokers):
+        rows.append((what, name, *(number(how(runs) if runs else None) for runs in brokers), *map(len, brokers)))
+print_table(("what", "", "Sluice", "Kafka", "runs of Sluice", "runs of Kafka"), rows)
 for run in lines:
     if is_incomplete(run) or any(run.get(fault) for fault in ("lost", "doubled", "reordered", "elsewhere")):
         print(f"Not as it should be: {json.dumps(run)}\n")
