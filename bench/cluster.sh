@@ -35,10 +35,10 @@ find_distribution
 export JAVA BROKER PORT DATA
 trap 'nodes_stop TERM' EXIT
 
-fresh() { # stops what runs, and starts three nodes with no data
+fresh() { # OPTIONS_FOR_SLUICE..: stops what runs, and starts three nodes with no data
   [ -z "${DATA:-}" ] || { nodes_stop TERM; rm -rf "$DATA"; }
   PORT=$((PORT + 3)) DATA=$out/data-$BROKER-$PORT
-  nodes_start
+  nodes_start "$@"
 }
 
 record() { tee -a "$out/figures.jsonl" >&2; }
@@ -102,14 +102,15 @@ controller() {
 }
 
 alarms() {
-  fresh
+  # These are the defaults. The longer pauses of local-cluster.sh would hide a false alarm.
+  fresh -D sluice.cluster.start.pause.ms=30000 -D sluice.cluster.heartbeat.pause.ms=2000 -D sluice.cluster.minority.grace.ms=2000
   local end=$((SECONDS + minutes * 60)) rounds=0
-  while [ $SECONDS -lt $end ]; do
+  while [ $SECONDS -lt $end ] && [ "$(SERVER_PID=$(pids) srv_ended)" = 0 ]; do
     RF=3 SCALE=1 WORKLOADS=w2 TAG=a$rounds SERVER_PID=$(pids) BENCH_LOGS=$out/logs "$here/run.sh" "$(bootstrap)" "$BROKER" >>"$out/alarms.jsonl"
     jrun org.apache.kafka.tools.TopicCommand --bootstrap-server "$(bootstrap)" --delete --topic "a$rounds-w2" >&2
     rounds=$((rounds + 1))
   done
-  echo "{\"label\":\"$BROKER\",\"w\":\"alarms\",\"minutes\":$minutes,\"rounds\":$rounds,\"downed\":$(cat "$DATA"/node-*.log | grep -c 'is gone: ')}" | record
+  echo "{\"label\":\"$BROKER\",\"w\":\"alarms\",\"minutes\":$minutes,\"rounds\":$rounds,\"downed\":$(SERVER_PID=$(pids) srv_ended)}" | record
 }
 
 PORT=$((20000 + $$ % 10000)) DATA=

@@ -29,6 +29,13 @@ srv_rss() {
   echo $((t / 1024))
 }
 
+# Prints how many of the same processes have ended. A node that was declared dead ends, whatever its log says.
+srv_ended() {
+  local p ended=0
+  for p in $SERVER_PID; do kill -0 "$p" 2>/dev/null || ended=$((ended + 1)); done
+  echo $ended
+}
+
 # Fills the page cache, as it is on any machine that has stored records for a while. A virtual machine gives free memory back to
 # its host, and the first write to such a page costs several times the copy: without this, each broker pays for what the machine did before.
 fill_page_cache() {

@@ -162,11 +162,11 @@ run_heap() {
     step create create replicas=3
     step fill fill
     for _ in $(seq 120); do
-      ! grep -q 'is gone: ' "$data/1/stdout.log" || break
+      [ "$(SERVER_PID=${pids[*]} srv_ended)" = 0 ] || break
       sleep 1
     done
-    figure heap declared_dead "$(grep -c 'is gone: ' "$data/1/stdout.log" || true)"
     sleep 5 # a pause is logged when it ends
+    figure heap declared_dead "$(SERVER_PID=${pids[*]} srv_ended)"
     figure heap longest_pause_ms "$(awk '/Pause/ && $NF + 0 > longest {longest = $NF + 0} END{print longest}' "$out/$collector.gc")"
     clean
   done

@@ -27,11 +27,11 @@ await_answer() { # NODE
   "$JAVA" -Xmx64M -XX:TieredStopAtLevel=1 -cp "$BENCH_LIBS/classes" io.sluice.bench.load.Probe "127.0.0.1:$((PORT + $1 - 1))" 120 >/dev/null
 }
 
-nodes_start() {
+nodes_start() { # OPTIONS_FOR_SLUICE..
   mkdir -p "$DATA"
   local n
   case $BROKER in
-  sluice) local_cluster start >&2 ;;
+  sluice) local_cluster start "$@" >&2 ;;
   kafka)
     for n in 1 2 3; do kafka_node $n; done
     for n in 1 2 3; do await_answer $n; done
