@@ -64,6 +64,7 @@ sluice() {
 
 cluster() { # LABEL BROKER
   next
+  # shellcheck disable=SC2119 # These nodes need no options.
   BROKER=$2 nodes_start
   # shellcheck disable=SC2046 # one word for each process
   add "$1" $(pids)
