@@ -560,7 +560,7 @@ final class Replication {
         if (answered.answer() instanceof ReplicaMessage.Records records) {
             replicaLog.deleteBefore(Math.min(records.logStart(), records.offset()));
             if (records.tier().isTiered()) {
-                replicaLog.acknowledge(records.tier());
+                replicaLog.acknowledge(records.tier(), Math.min(records.highWatermark(), records.offset()));
             }
         }
     }

@@ -93,8 +93,9 @@ public record StoredReplicaLog(PartitionStore store, Tiering tiering) implements
     }
 
     @Override
-    public void acknowledge(TierMark mark) {
+    public void acknowledge(TierMark mark, long highWatermark) {
         make(() -> {
+            store.advanceHighWatermark(highWatermark);
             try {
                 tiering.log().acknowledge(mark);
             } catch (DiskFullException full) {

@@ -101,7 +101,7 @@ final class Puller {
                 replica.log.deleteBefore(Math.min(done.logStart(), replica.highWatermark()));
             }
             if (done.tier().isTiered()) {
-                replica.log.acknowledge(done.tier());
+                replica.log.acknowledge(done.tier(), highWatermark);
             }
         }
         return done;

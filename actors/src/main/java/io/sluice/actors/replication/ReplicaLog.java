@@ -36,8 +36,12 @@ public interface ReplicaLog {
         return TierMark.NONE;
     }
 
-    /** The leader knows this much to be in the store. */
-    default void acknowledge(TierMark mark) {}
+    /**
+     * The leader knows this much to be in the store.
+     *
+     * @param highWatermark from the same answer. Only committed records are evicted, and this may be the last answer
+     */
+    default void acknowledge(TierMark mark, long highWatermark) {}
 
     /** Forgets all local records and goes on at the tiered end. The driver has the trailer for it. */
     default void restartAt(long logStart, TierMark mark) {

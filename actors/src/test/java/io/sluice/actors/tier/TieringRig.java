@@ -68,11 +68,15 @@ final class TieringRig implements Tiering.Host {
 
     /** Each letter becomes a committed record in a complete segment. */
     void append(int epoch, String letters) throws IOException {
+        appendUncommitted(epoch, letters);
+        log.advanceHighWatermark(Long.MAX_VALUE);
+    }
+
+    void appendUncommitted(int epoch, String letters) throws IOException {
         for (int i = 0; i < letters.length(); i++) {
             byte[] value = {(byte) letters.charAt(i)};
             log.prepare(BatchBuilder.create().add(nowMs, null, value).build(), AppendOrigin.CLIENT, epoch);
             log.write();
-            log.advanceHighWatermark(Long.MAX_VALUE);
             tiering.log().roll();
         }
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.actors.replication.ReplicaCore;
 import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.log.LogConfig;
+import io.sluice.log.TierConfig;
 import io.sluice.log.TierMark;
 import io.sluice.log.segment.SegmentFiles;
 import io.sluice.log.tier.Manifest;
@@ -165,6 +166,20 @@ class TieringTest {
         second.receive(2, new ReplicaMessage.Restart(1, second.lastFetch.number(), 0, mark));
 
         assertThat(second.log.view().logEndOffset()).isEqualTo(end);
+    }
+
+    @Test
+    void aFollowerEvictsWhenOneAnswerBringsTheRecordsTheirCommitAndTheTieredEnd() throws IOException {
+        TierMark mark = first.log.view().tier();
+        second.log.configure(LogConfig.DEFAULTS.withTier(new TierConfig(1, true, false, -1, 0, Long.MAX_VALUE)));
+        second.startAmong(List.of(1, 2, 3));
+        second.receive(2, new ReplicaMessage.Leading(1, 0, 0));
+        second.receive(2, new ReplicaMessage.Records(1, second.lastFetch.number(), 0, 2, 0, false, mark));
+        second.appendUncommitted(1, "ab");
+
+        second.core.appended(2);
+
+        assertThat(second.log.view().localStartOffset()).isEqualTo(2);
     }
 
     @Test
