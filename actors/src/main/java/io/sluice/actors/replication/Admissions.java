@@ -25,12 +25,11 @@ final class Admissions {
 
     private final Replica replica;
     private final Confirmations confirmations;
-    private final int epoch;
     private final Map<Integer, Admission> admissions = new HashMap<>();
+    private boolean needElection;
 
-    Admissions(Replica replica, Confirmations confirmations, int epoch) {
+    Admissions(Replica replica, Confirmations confirmations) {
         this.replica = replica;
-        this.epoch = epoch;
         this.confirmations = confirmations;
     }
 
@@ -47,13 +46,19 @@ final class Admissions {
     void confirm(ReplicaSet set) {
         admissions.forEach((node, admission) -> {
             if (admission.from == UNKNOWN && confirmations.stands(set, admission.asked, node)) {
-                admission.from = replica.log.endOffset();
                 if (confirmations.mayHideAnEpoch(set, admission.asked, node, admission.session)) {
-                    replica.emit(new ReplicaEffect.UncleanElection(epoch, replica.self, admission.from));
+                    needElection = true;
+                } else {
+                    admission.from = replica.log.endOffset();
+                    confirmations.clear(node, admission.session);
                 }
-                confirmations.clear(node, admission.session);
             }
         });
+    }
+
+    /** Whether a forgetful majority may have had a later epoch. Only an election without a trusted majority admits them. */
+    boolean needElection() {
+        return needElection && areOpen();
     }
 
     /** Whether the replica that sent the fetch may be trusted again. */

@@ -3,13 +3,14 @@ package io.sluice.actors.replication;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Asks for promises. With a majority of trusted ones (or everybody's, if too few are to be trusted) it takes the best log among them and
- * leads.
+ * Asks for promises. With a majority of trusted ones it takes the best log among them and leads. If too few voters are
+ * trusted, it needs the promise of every replica, with a vote or without.
  */
 final class CandidateRole extends ReplicaRole {
     private final int epoch;
@@ -56,10 +57,7 @@ final class CandidateRole extends ReplicaRole {
 
     private void promisedItself(int synced) {
         if (replica.role() == this) {
-            long logEnd = replica.log.endOffset();
-            promises.put(
-                    replica.self,
-                    new ReplicaMessage.Promise(epoch, number, replica.session, synced, logEnd, replica.isSuspect()));
+            promises.put(replica.self, replica.promise(epoch, number, synced));
             ask();
             decide();
         }
@@ -73,14 +71,28 @@ final class CandidateRole extends ReplicaRole {
                 // With the same number, so that an answer which takes longer than a retry still counts.
                 askUnconfirmed();
                 confirmedByAll();
+            } else if (unclean && isAnsweredByAll()) {
+                // The metadata has given up the replica that did not answer.
+                decide();
             }
         }
     }
 
+    private List<Integer> otherCopies() {
+        return replica.rules.otherCopies(replica.set().version() == set.version() ? replica.set() : set);
+    }
+
     private void ask() {
-        for (int voter : set.voters()) {
-            if (!promises.containsKey(voter)) {
-                replica.send(voter, new ReplicaMessage.Prepare(epoch, number, set.version()));
+        ask(set.voters());
+        if (unclean && promises.keySet().containsAll(set.voters())) {
+            ask(otherCopies());
+        }
+    }
+
+    private void ask(List<Integer> brokers) {
+        for (int broker : brokers) {
+            if (!promises.containsKey(broker)) {
+                replica.send(broker, new ReplicaMessage.Prepare(epoch, number, set.version()));
             }
         }
     }
@@ -88,7 +100,7 @@ final class CandidateRole extends ReplicaRole {
     @Override
     void onPromise(int from, ReplicaMessage.Promise promise) {
         boolean mine = promise.epoch() == epoch && promise.number() == number;
-        if (mine && set.has(from) && !promise.equals(promises.put(from, promise))) {
+        if (mine && (set.has(from) || otherCopies().contains(from)) && !promise.equals(promises.put(from, promise))) {
             decide();
         }
     }
@@ -140,16 +152,22 @@ final class CandidateRole extends ReplicaRole {
             confirmedByAll();
         } else if (isAnsweredByAll()) {
             replica.become(new CandidateRole(replica, uncleanFloor, set, uncleanFloor));
+        } else if (promises.keySet().containsAll(set.voters())) {
+            ask(otherCopies());
         }
     }
 
     private boolean isAnsweredByAll() {
-        return promises.size() == set.size();
+        return areAll(promises.keySet());
     }
 
-    private long trusted(Set<Integer> voters) {
-        return voters.stream()
-                .filter(voter -> replica.rules.promiseCounts(promises.get(voter)))
+    private boolean areAll(Set<Integer> brokers) {
+        return brokers.containsAll(set.voters()) && brokers.containsAll(otherCopies());
+    }
+
+    private long trusted(Set<Integer> brokers) {
+        return brokers.stream()
+                .filter(voter -> set.has(voter) && replica.rules.promiseCounts(promises.get(voter)))
                 .count();
     }
 
@@ -189,7 +207,7 @@ final class CandidateRole extends ReplicaRole {
     }
 
     private void confirmedByAll() {
-        if (unclean && confirmed.size() == set.size()) {
+        if (unclean && areAll(confirmed)) {
             replica.emit(new ReplicaEffect.ConfirmSet(epoch, set.version()));
         }
     }
@@ -208,10 +226,11 @@ final class CandidateRole extends ReplicaRole {
     }
 
     boolean awaitsSetConfirmation(int confirmedEpoch) {
-        return unclean && confirmedEpoch == epoch && confirmed.size() == set.size();
+        return unclean && confirmedEpoch == epoch && areAll(confirmed);
     }
 
     private void elect() {
+        promises.keySet().retainAll(set.voters());
         elect(replica.rules::promiseCounts);
     }
 

@@ -39,7 +39,7 @@ final class LeaderRole extends ReplicaRole {
         this.inForceFrom = epochStart;
         this.confirmations = new Confirmations(replica, epoch);
         faithful.forEach(confirmations::clear);
-        this.admissions = new Admissions(replica, confirmations, epoch);
+        this.admissions = new Admissions(replica, confirmations);
     }
 
     @Override
@@ -119,7 +119,7 @@ final class LeaderRole extends ReplicaRole {
 
     @Override
     void retry() {
-        if (isOutlived()) {
+        if (isOutlived() || admissions.needElection()) {
             replica.stepDown(replica.heard());
             return;
         }

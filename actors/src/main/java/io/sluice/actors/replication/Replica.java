@@ -56,6 +56,12 @@ final class Replica {
         return suspect;
     }
 
+    ReplicaMessage.Promise promise(int epoch, long number, int synced) {
+        long end = log.endOffset();
+        int vouched = suspect && end > 0 ? rules.syncedOfSuspect(synced, log.epochAt(end)) : synced;
+        return new ReplicaMessage.Promise(epoch, number, session, vouched, end, suspect);
+    }
+
     /** Takes effect with the next state that is persisted. */
     void trustAgain() {
         if (suspect) {

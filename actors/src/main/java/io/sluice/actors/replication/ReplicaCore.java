@@ -312,13 +312,13 @@ public final class ReplicaCore {
         }
     }
 
-    /** The metadata has a newer replica set, or assigns another number of replicas. */
+    /** The metadata has a newer replica set, or other replicas without a vote. */
     public List<ReplicaEffect> changeSet(ReplicaSet next) {
         if (next.version() > replica.set().version()) {
             replica.know(next);
             replica.role().setChanged();
         } else if (next.version() == replica.set().version()) {
-            replica.know(new ReplicaSet(next.version(), replica.set().voters(), next.assigned()));
+            replica.know(new ReplicaSet(next.version(), replica.set().voters(), next.assigned(), next.nonVoters()));
         }
         return replica.takeEffects();
     }

@@ -69,9 +69,8 @@ public sealed interface ReplicaEffect {
     record Bootstrap(int epoch) implements ReplicaEffect {}
 
     /**
-     * An error for people: too few logs can be trusted, so the best that is left was taken, that of {@code source} (this leader's own, if the others have lost
-     * theirs while it led). Records beyond {@code logEnd}
-     * may be lost, even if they were acknowledged.
+     * An error for people: too few logs can be trusted, so the best that is left was taken, that of {@code source}.
+     * Records beyond {@code logEnd} may be lost, even if they were acknowledged.
      */
     record UncleanElection(int epoch, int source, long logEnd) implements ReplicaEffect {}
 }

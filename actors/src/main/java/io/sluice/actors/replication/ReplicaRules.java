@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.replication;
 
+import java.util.List;
+
 /**
  * The decisions that safety rests on, each by itself: what counts, what is ahead, what is cut. They have no state.
  * <p>docs/internals/replication.md has the argument; a test replaces them one by one by plausible mistakes and shows that the simulation finds each.
@@ -21,7 +23,21 @@ class ReplicaRules {
 
     /** {@code synced} first: a short log of a later epoch is complete where a long one of an older epoch may not be. */
     boolean isAhead(ReplicaMessage.Promise one, ReplicaMessage.Promise other) {
-        return one.synced() != other.synced() ? one.synced() > other.synced() : one.logEnd() > other.logEnd();
+        return rank(one) != rank(other) ? rank(one) > rank(other) : one.logEnd() > other.logEnd();
+    }
+
+    private static int rank(ReplicaMessage.Promise promise) {
+        return promise.suspect() && promise.logEnd() == 0 ? -1 : promise.synced();
+    }
+
+    /** The state of a suspect replica may have outlived its records, so its promise names the epoch that the log still has. */
+    int syncedOfSuspect(int remembered, int lastEpochInLog) {
+        return Math.min(remembered, lastEpochInLog);
+    }
+
+    /** Whom an election without a trusted majority asks besides the voters. One of them may have the only intact log. */
+    List<Integer> otherCopies(ReplicaSet set) {
+        return set.nonVoters();
     }
 
     /**

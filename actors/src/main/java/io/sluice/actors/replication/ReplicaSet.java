@@ -10,13 +10,20 @@ import java.util.List;
  * @param version rises by one with every change; each change adds or removes one replica
  * @param voters broker ids, the preferred leader first. Whoever else follows has no vote
  * @param assigned how many replicas the partition should have. There are fewer voters while replicas are missing
+ * @param nonVoters brokers that have a replica without a vote. Only an election without a trusted majority asks them
  */
-public record ReplicaSet(int version, List<Integer> voters, int assigned) {
+public record ReplicaSet(int version, List<Integer> voters, int assigned, List<Integer> nonVoters) {
     public ReplicaSet {
+        nonVoters = List.copyOf(nonVoters);
         voters = List.copyOf(voters);
         if (voters.isEmpty() || voters.stream().distinct().count() != voters.size()) {
             throw new IllegalArgumentException("not a valid replica set: " + voters);
         }
+    }
+
+    /** No replica without a vote is known. */
+    public ReplicaSet(int version, List<Integer> voters, int assigned) {
+        this(version, voters, assigned, List.of());
     }
 
     /** No replica is missing. */
@@ -27,6 +34,10 @@ public record ReplicaSet(int version, List<Integer> voters, int assigned) {
     /** The first set of a partition. */
     public static ReplicaSet first(List<Integer> voters) {
         return new ReplicaSet(0, voters);
+    }
+
+    public ReplicaSet withNonVoters(List<Integer> brokers) {
+        return new ReplicaSet(version, voters, assigned, brokers);
     }
 
     /** The next version, in which the node has gained or lost its vote. A new voter comes last, so the preferred leader stays. */

@@ -30,13 +30,8 @@ final class Voting {
         if (replica.role() == waiting) {
             replica.send(
                     candidate,
-                    new ReplicaMessage.Promise(
-                            prepare.epoch(),
-                            prepare.number(),
-                            replica.session,
-                            replica.state().synced(),
-                            replica.log.endOffset(),
-                            replica.isSuspect()));
+                    replica.promise(
+                            prepare.epoch(), prepare.number(), replica.state().synced()));
         }
     }
 

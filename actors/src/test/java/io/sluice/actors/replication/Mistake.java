@@ -81,6 +81,20 @@ public enum Mistake {
         }
     }),
 
+    IGNORES_COPIES_WITHOUT_A_VOTE(new ReplicaRules() {
+        @Override
+        List<Integer> otherCopies(ReplicaSet set) {
+            return List.of();
+        }
+    }),
+
+    BELIEVES_THE_STATE_OF_A_TORN_LOG(new ReplicaRules() {
+        @Override
+        int syncedOfSuspect(int remembered, int lastEpochInLog) {
+            return remembered;
+        }
+    }),
+
     DOES_NOT_CONFIRM_PROMISES(new ReplicaRules() {
         @Override
         boolean confirmsPromises(int voters) {

@@ -65,7 +65,7 @@ class SuspectReplicaTest {
     }
 
     @Test
-    void whereAllOthersHaveForgottenALaterEpochMayBeLostWhichIsAnError() {
+    void whereAllOthersHaveForgottenTheLeaderAdmitsNobodyAndStepsDown() {
         // Given
         ReplicaCore core = rig.leader(1);
         log.grow(0, 10);
@@ -76,7 +76,8 @@ class SuspectReplicaTest {
         List<ReplicaEffect> effects = core.receive(2, new ReplicaMessage.Confirmed(0, confirm.number(), 50, 0, true));
 
         // Then
-        assertThat(effects).contains(new ReplicaEffect.UncleanElection(0, 1, 10));
+        assertThat(effects).isEmpty();
+        assertThat(core.retry()).contains(new ReplicaEffect.StepDown(0));
     }
 
     @Test

@@ -169,7 +169,7 @@ public interface MetadataImage {
             int assigned = reassignment == null
                     ? 0
                     : Math.min(reassignment.from().size(), reassignment.to().size());
-            return new ReplicaSet(version, replicas, Math.max(replicas.size(), assigned));
+            return new ReplicaSet(version, replicas, Math.max(replicas.size(), assigned), nonVoters());
         }
 
         /** Its replicas as people know them, the preferred leader first: with those that are missing. While it moves, those with a vote. */
@@ -202,6 +202,12 @@ public interface MetadataImage {
                     : reassignment.to().stream()
                             .filter(broker -> !replicas.contains(broker) && !leaving.contains(broker))
                             .toList();
+        }
+
+        private List<Integer> nonVoters() {
+            return leaving.isEmpty()
+                    ? observers()
+                    : Stream.concat(observers().stream(), leaving.stream()).toList();
         }
 
         /** All brokers with a replica: those with a vote, those that are to get it, those that had it. */

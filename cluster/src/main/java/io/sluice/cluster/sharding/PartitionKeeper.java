@@ -159,8 +159,7 @@ public final class PartitionKeeper implements MetadataPublisher.ChangeListener {
     /** A missing replica has no vote to lose, so it is given up without a new version. */
     private static boolean hasOtherSet(PartitionInfo before, PartitionInfo after) {
         return after.version() != before.version()
-                || (!after.equals(before)
-                        && after.set().assigned() != before.set().assigned());
+                || (!after.equals(before) && !after.set().equals(before.set()));
     }
 
     private void place(ClusterImage image, TopicInfo topic, PartitionInfo partition) {

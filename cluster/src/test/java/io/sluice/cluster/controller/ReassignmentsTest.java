@@ -57,22 +57,22 @@ class ReassignmentsTest {
         assertThat(orders().everywhere()).containsExactly(1, 2, 3, 4, 5);
 
         report(0, 1, 2, 3, 5);
-        assertThat(orders().set()).isEqualTo(new ReplicaSet(1, List.of(1, 2, 3, 5)));
+        assertThat(orders().set().withNonVoters(List.of())).isEqualTo(new ReplicaSet(1, List.of(1, 2, 3, 5)));
         assertThat(orders().observers()).containsExactly(4);
 
         report(1, 1, 2, 3, 4, 5);
-        assertThat(orders().set()).isEqualTo(new ReplicaSet(2, List.of(1, 2, 3, 5, 4)));
+        assertThat(orders().set().withNonVoters(List.of())).isEqualTo(new ReplicaSet(2, List.of(1, 2, 3, 5, 4)));
         assertThat(orders().adding()).containsExactly(4, 5);
         assertThat(orders().removing()).containsExactly(1, 2);
 
         report(2, 1, 2, 3, 4, 5);
-        assertThat(orders().set()).isEqualTo(new ReplicaSet(3, List.of(4, 5, 3, 1)));
+        assertThat(orders().set().withNonVoters(List.of())).isEqualTo(new ReplicaSet(3, List.of(4, 5, 3, 1)));
         assertThat(orders().leaving()).containsExactly(2);
         assertThat(orders().isOn(2)).isTrue();
         assertThat(list(orders())).startsWith(4);
 
         report(3, 1, 3, 4, 5);
-        assertThat(orders().set()).isEqualTo(new ReplicaSet(4, List.of(4, 5, 3)));
+        assertThat(orders().set().withNonVoters(List.of())).isEqualTo(new ReplicaSet(4, List.of(4, 5, 3)));
         assertThat(orders().leaving()).containsExactly(1);
         assertThat(orders().isOn(2)).isFalse();
 
@@ -241,7 +241,7 @@ class ReassignmentsTest {
         report(1, 1, 2, 3);
         report(2, 1, 2, 3);
         assertThat(orders().isChanging()).isFalse();
-        assertThat(orders().set()).isEqualTo(new ReplicaSet(2, List.of(1, 2, 3)));
+        assertThat(orders().set().withNonVoters(List.of())).isEqualTo(new ReplicaSet(2, List.of(1, 2, 3)));
         assertThat(run(new ControllerRequest.CreatePartitions(
                                 List.of(new NewPartitions("orders", 2, List.of())), false))
                         .get(0)

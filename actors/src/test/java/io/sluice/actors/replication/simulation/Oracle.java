@@ -66,6 +66,24 @@ final class Oracle {
                 newestWhenAsked);
     }
 
+    /** Also after a loss, no replica that has promised the epoch continues the new leader's log with a committed record. */
+    void cutsNoCopy(SimulatedNode leader, int epoch, List<SimulatedNode> nodes) {
+        int end = (int) leader.log.endOffset();
+        if (!unclean || end >= committed.size() || (end > 0 && !leader.log.has(committed.get(end - 1)))) {
+            return;
+        }
+        SimulatedRecord next = committed.get(end);
+        for (SimulatedNode other : nodes) {
+            Violation.unless(
+                    other.onDisk.promised() > epoch || end < other.log.startOffset() || !other.log.has(next),
+                    "%d leads epoch %d without committed record %s, which %d has",
+                    leader.id,
+                    epoch,
+                    next,
+                    other.id);
+        }
+    }
+
     /** One leader an epoch, and it has everything that was committed before. */
     void elected(SimulatedNode node, ReplicaEffect.BecomeLeader leader) {
         long start = leader.startOffset();

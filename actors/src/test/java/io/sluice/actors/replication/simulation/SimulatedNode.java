@@ -242,6 +242,7 @@ final class SimulatedNode {
             leads = leader.epoch();
             simulation.census.terms++;
             log.beginEpoch(leader.epoch());
+            simulation.oracle.cutsNoCopy(this, leader.epoch(), simulation.nodes);
             simulation.oracle.elected(this, leader);
         } else if (effect instanceof ReplicaEffect.EpochStands stands) {
             simulation.census.confirmations++;

@@ -366,7 +366,7 @@ class Simulation {
 
     void start(SimulatedNode node) {
         trace("%5d %d starts with %s and log %s", step, node.id, node.onDisk, node.log);
-        node.start(node.knownSet == null ? newest() : node.knownSet, weather.minInsyncReplicas, mistake);
+        node.start(withNonVoters(node.knownSet == null ? newest() : node.knownSet), weather.minInsyncReplicas, mistake);
     }
 
     private void pause(SimulatedNode node) {
@@ -394,6 +394,14 @@ class Simulation {
 
     ReplicaSet newest() {
         return sets.get(sets.size() - 1);
+    }
+
+    /** Every node has a replica. */
+    ReplicaSet withNonVoters(ReplicaSet set) {
+        return set.withNonVoters(IntStream.range(0, nodes.size())
+                .filter(id -> !set.has(id))
+                .boxed()
+                .toList());
     }
 
     /** The set from which sharding chooses a candidate. */
@@ -471,7 +479,7 @@ class Simulation {
     void learnSet(SimulatedNode node) {
         if (node.runs()) {
             node.knownSet = newest();
-            node.perform(node.core.changeSet(newest()));
+            node.perform(node.core.changeSet(withNonVoters(newest())));
         }
     }
 

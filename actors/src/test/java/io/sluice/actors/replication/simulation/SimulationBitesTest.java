@@ -10,8 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A simulation that finds nothing must be able to find something: each known mistake shows within a bounded number of runs. The one left out is too rare for that and has a
- * scenario of its own: {@link WipedReplicaTest}.
+ * A simulation that finds nothing must be able to find something: each known mistake shows within a bounded number of runs. Those left out are too rare for that:
+ * see {@link WipedReplicaTest} and {@link LostMajorityTest}.
  */
 class SimulationBitesTest {
     /** As many as {@link ReplicationSimulationTest} runs, so that it would find each mistake too. */
@@ -27,7 +27,12 @@ class SimulationBitesTest {
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"NONE", "DOES_NOT_CONFIRM_PROMISES"})
+            names = {
+                "NONE",
+                "DOES_NOT_CONFIRM_PROMISES",
+                "IGNORES_COPIES_WITHOUT_A_VOTE",
+                "BELIEVES_THE_STATE_OF_A_TORN_LOG"
+            })
     void aMistakeIsFound(Mistake mistake) {
         // Given
         long first = FIRST_SEEDS.getOrDefault(mistake, 0L);

@@ -188,6 +188,12 @@ final class VoterSimulation extends Simulation {
         }
     }
 
+    /** The observers of the metadata are not known to its voters. */
+    @Override
+    ReplicaSet withNonVoters(ReplicaSet set) {
+        return set;
+    }
+
     @Override
     boolean expectsBlank(SimulatedNode node) {
         return rules.expectsBlank(node.knownSet, node.id);

@@ -47,7 +47,8 @@ final class Weather {
         WIPED_DISKS,
         CHANGING_SETS,
         MISSING_REPLICAS,
-        CHANGING_VOTERS;
+        CHANGING_VOTERS,
+        LOST_MAJORITIES;
 
         static Kind of(int tenth) {
             return tenth < 5 ? ANY : tenth < 6 ? WIPED_DISKS : tenth < 8 ? CHANGING_SETS : MISSING_REPLICAS;
@@ -88,7 +89,7 @@ final class Weather {
         }
         steps = 300 + random.nextInt(2_000);
         overtaking = kind == Kind.WIPED_DISKS || random.nextInt(3) == 0 ? random.nextInt(90) : 0;
-        catastrophic = kind == Kind.ANY && random.nextInt(12) == 0;
+        catastrophic = kind == Kind.LOST_MAJORITIES || (kind == Kind.ANY && random.nextInt(12) == 0);
         int[] weights = weights(random, membership);
         int sum = 0;
         for (int i = 0; i < weights.length; i++) {
@@ -134,6 +135,9 @@ final class Weather {
             set(weights, Event.FOLLOW, 150);
             set(weights, Event.PASS_ON, random.nextInt(30));
             set(weights, Event.LEARN_SET, 50 + random.nextInt(400));
+        } else if (kind == Kind.LOST_MAJORITIES) {
+            set(weights, Event.POWER_LOSS, 2 + random.nextInt(10));
+            set(weights, Event.FOLLOW, 60);
         } else if (membership) {
             set(weights, Event.CHANGE_SET, 20 + random.nextInt(60));
             set(weights, Event.LEARN_SET, 2 + random.nextInt(1 << random.nextInt(8)));

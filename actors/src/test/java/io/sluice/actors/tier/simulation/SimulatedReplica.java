@@ -188,8 +188,6 @@ final class SimulatedReplica implements Tiering.Host, Tiering.Leader {
             mailbox.add(() -> setConfirmed(confirm.epoch()));
         } else if (effect instanceof ReplicaEffect.Bootstrap bootstrap) {
             uncleanEpoch = bootstrap.epoch();
-        } else if (effect instanceof ReplicaEffect.UncleanElection unclean && leads) {
-            simulation.readmitsWithoutMajority(unclean.epoch());
         } else if (effect instanceof ReplicaEffect.UncleanElection unclean) {
             uncleanEpoch = unclean.epoch();
         }

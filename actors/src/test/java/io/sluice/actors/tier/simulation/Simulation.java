@@ -18,11 +18,6 @@ import java.util.function.Predicate;
 
 /** One run: some hundred steps of trouble, and then {@link Peace}. */
 final class Simulation {
-    /** Replication has reported that it lost an epoch without an election. Tiering stops then, and waits for an operator. */
-    private static final class BeyondRepair extends Error {
-        private static final long serialVersionUID = 1;
-    }
-
     private static final int NESTING_MAX = 2;
 
     final World world;
@@ -50,19 +45,13 @@ final class Simulation {
         }
     }
 
-    /** @return false if the run was given up */
-    boolean run() throws IOException {
+    void run() throws IOException {
         world.note(weather);
-        try {
-            machines.forEach(Machine::start);
-            while (step < weather.steps) {
-                step();
-            }
-            new Peace(this).mustCatchUp();
-            return true;
-        } catch (BeyondRepair givenUp) {
-            return false;
+        machines.forEach(Machine::start);
+        while (step < weather.steps) {
+            step();
         }
+        new Peace(this).mustCatchUp();
     }
 
     LogConfig config() {
@@ -73,12 +62,6 @@ final class Simulation {
     int uncleanFloor() {
         uncleanFloor += 2;
         return uncleanFloor;
-    }
-
-    void readmitsWithoutMajority(int epoch) {
-        if (Math.max(history.newestEpoch(), bucket.manifest().epoch()) > epoch) {
-            throw new BeyondRepair();
-        }
     }
 
     /** A request is on its way to the store, or its answer on the way back. Now and then that outlasts an election. */
