@@ -3,6 +3,7 @@ package io.sluice.log;
 
 import io.sluice.log.batch.Decompressors;
 import io.sluice.log.file.LogFiles;
+import io.sluice.log.segment.CheckBuffers;
 import io.sluice.log.segment.OpenSegments;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
@@ -16,6 +17,7 @@ import java.util.concurrent.Executor;
  * @param limits see {@link LogLimits}
  * @param openSegments the bound on open files
  * @param decompressors memory for decompression, lent
+ * @param checkBuffers memory for checking old records, lent
  * @param meters what is counted
  */
 public record LogContext(
@@ -25,6 +27,7 @@ public record LogContext(
         LogLimits limits,
         OpenSegments openSegments,
         Decompressors decompressors,
+        CheckBuffers checkBuffers,
         LogMeters meters) {
 
     public static LogContext of(LogFiles files, InstantSource clock, Executor background, LogLimits limits) {
@@ -35,12 +38,14 @@ public record LogContext(
                 limits,
                 new OpenSegments(limits.maxOpenSegments()),
                 new Decompressors(limits.maxDecompressedBytes()),
+                new CheckBuffers(),
                 new LogMeters());
     }
 
     /** For a log that the node can't work without: see {@link LogFiles#essential}. */
     public LogContext essential() {
-        return new LogContext(files.essential(), clock, background, limits, openSegments, decompressors, meters);
+        return new LogContext(
+                files.essential(), clock, background, limits, openSegments, decompressors, checkBuffers, meters);
     }
 
     /** Default limits, and background work done at once: for tests and tools. */

@@ -113,7 +113,17 @@ public interface LogView {
     LogSlice read(long offset, int maxBytes, boolean atLeastOneBatch, Bound bound) throws IOException;
 
     /**
-     * Whether a {@link #read} and its slice will probably not wait for the disk. It does no I/O. If not, a thread that
+     * The same for a client. The slice has only batches that were written or checked in the last seconds, so it may be
+     * shorter. Unless its first batch {@link #isCached}, this call checks it and may wait for the disk.
+     *
+     * @throws LogCorruptException if already the first batch is damaged
+     */
+    default LogSlice readIntact(long offset, int maxBytes, boolean atLeastOneBatch, Bound bound) throws IOException {
+        return read(offset, maxBytes, atLeastOneBatch, bound);
+    }
+
+    /**
+     * Whether a read and its slice will probably not wait for the disk. It does no I/O. If not, a thread that
      * serves others too must have {@link #load} called on another thread first.
      */
     default boolean isCached(long offset, int maxBytes) {
@@ -121,7 +131,7 @@ public interface LogView {
     }
 
     /**
-     * Brings what a read needs into memory, and waits for the disk. For some seconds, {@link #isCached} is then true. That
+     * Brings what a read needs into memory, checks it, and waits for the disk. For some seconds, {@link #isCached} is then true. That
      * also holds after a failure, which is left for the read to report.
      */
     default void load(long offset, int maxBytes, Bound bound) {}

@@ -37,6 +37,7 @@ class ColdReadTest {
     private final Map<Path, BitSet> pageCache = new HashMap<>();
     private final List<String> diskReads = new ArrayList<>();
     private long nowMs = 1_700_000_000_000L;
+    private long bytesRead;
     private PartitionLog log;
 
     @TempDir
@@ -104,7 +105,7 @@ class ColdReadTest {
             }
 
             assertThat(view.isCached(offset, maxBytes)).isTrue();
-            LogSlice slice = view.read(offset, maxBytes, true, Bound.LOG_END);
+            LogSlice slice = view.readIntact(offset, maxBytes, true, Bound.LOG_END);
             slice.copy();
             slice.release();
             assertThat(diskReads).as("%d bytes at %d", maxBytes, offset).isEmpty();
@@ -125,6 +126,24 @@ class ColdReadTest {
         assertThatThrownBy(() -> view.read(0, MAX_BYTES, true, Bound.LOG_END)).isInstanceOf(LogCorruptException.class);
     }
 
+    @Test
+    void aReaderThatContinuesHasEachByteCheckedOnce() throws IOException {
+        for (int i = 0; i < 100; i++) {
+            append(10_000);
+        }
+        restart();
+        LogView view = log.view();
+
+        for (long offset = 0; offset < 100; offset++) {
+            if (!view.isCached(offset, 20_000)) {
+                view.load(offset, 20_000, Bound.LOG_END);
+            }
+            view.readIntact(offset, 20_000, true, Bound.LOG_END).release();
+        }
+
+        assertThat(bytesRead).isBetween(view.sizeBytes(), view.sizeBytes() * 11 / 10);
+    }
+
     private void append(int bytes) throws IOException {
         log.prepare(BatchBuilder.create().add(nowMs, null, new byte[bytes]).build(), AppendOrigin.CLIENT, 1);
         log.write();
@@ -134,6 +153,7 @@ class ColdReadTest {
         close();
         open();
         pageCache.clear();
+        bytesRead = 0;
     }
 
     private LogFiles watched(LogFiles files) {
@@ -150,9 +170,7 @@ class ColdReadTest {
     private LogFile watched(LogFile file, Path path) {
         return (LogFile) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {LogFile.class}, (proxy, method, arguments) -> {
-                    if (method.getName().equals("load")) {
-                        touch(path, (long) arguments[0], (int) arguments[1]);
-                    } else if (method.getName().startsWith("read")) {
+                    if (method.getName().startsWith("read")) {
                         touch(path, (long) arguments[1], ((ByteBuffer) arguments[0]).remaining());
                     }
                     return call(file, method, arguments);
@@ -162,6 +180,7 @@ class ColdReadTest {
     private void touch(Path path, long position, int length) {
         BitSet cached = pageCache.computeIfAbsent(path, unused -> new BitSet());
         int from = (int) position;
+        bytesRead += length;
         if (cached.nextClearBit(from) < from + length) {
             diskReads.add(path.getFileName() + ": " + length + " bytes at " + position);
         }

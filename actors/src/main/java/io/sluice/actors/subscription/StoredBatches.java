@@ -24,7 +24,10 @@ public record StoredBatches(ByteBuffer bytes, AbortedBatches aborted) {
 
     /** Copies batches to the heap, at least one if there is one. Reads files. Aborted records are skipped if the bound is the last stable offset. */
     public static StoredBatches read(LogView view, long offset, int maxBytes, LogView.Bound bound) throws IOException {
-        LogSlice slice = view.read(offset, maxBytes, true, bound);
+        if (!view.isCached(offset, maxBytes)) {
+            view.load(offset, maxBytes, bound);
+        }
+        LogSlice slice = view.readIntact(offset, maxBytes, true, bound);
         try {
             return new StoredBatches(
                     IntactBatches.copy(view, offset, slice),

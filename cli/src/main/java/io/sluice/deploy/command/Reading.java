@@ -64,7 +64,7 @@ final class Reading {
                     consumer.assignment().stream().collect(Collectors.toMap(partition -> partition, this::position)));
             if (!lost.isEmpty()) {
                 throw CommandFailure.failed(PartitionOffsets.withoutLeader(lost).getMessage()
-                        + "; for a tiered topic, the node's log may name a fault of the store");
+                        + "; the node's log may name damage or, for a tiered topic, a fault of the store");
             }
         }
         List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>(polled.count());

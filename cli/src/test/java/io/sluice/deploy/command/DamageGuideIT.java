@@ -75,9 +75,6 @@ class DamageGuideIT {
 
     private void aRangeWithoutAGoodCopyIsGivenUp() throws Exception {
         damage("orders", "order-350;", 1, 2, 3);
-        assertThat(run("consume orders").err())
-                .contains("offset 300 of orders-0 has a wrong CRC; run sluice cluster scrub")
-                .doesNotContain("seek");
         Cli.Said scrub = run("cluster scrub --json");
         assertThat(scrub.exitCode()).as("%s", scrub).isEqualTo(1);
         assertThat(scrub.out()).contains("\"healthy\" : false", "\"complete\" : true", "no-good-copy");

@@ -316,6 +316,11 @@ final class FetchCall {
             session.cancelWaits();
         }
         reply.send(new FetchResponse(context, handler.services(), session.id(), reads));
+        for (PartitionRead read : reads) {
+            if (read.length() > 0) {
+                reader.readAhead(read);
+            }
+        }
     }
 
     private void count(PartitionRead read) {

@@ -23,6 +23,7 @@ import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.batch.JumpBatch;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -169,11 +170,11 @@ final class PartitionReader {
         }
         try {
             long offset = partition.fetchOffset;
-            LogSlice slice = view.read(offset, room.bytes(partition), room.isEmpty(), bound);
+            LogSlice slice = view.readIntact(offset, room.bytes(partition), room.isEmpty(), bound);
             while (isPassableJump(slice, view)) {
                 offset = Math.max(offset, slice.baseOffset()) + 1;
                 slice.release();
-                slice = view.read(offset, room.bytes(partition), room.isEmpty(), bound);
+                slice = view.readIntact(offset, room.bytes(partition), room.isEmpty(), bound);
             }
             if (slice.length() == 0) {
                 room.take(partition, 0);
@@ -207,6 +208,21 @@ final class PartitionReader {
             room.awaits(
                     prefetcher.load(handle.partition(), view, partition.fetchOffset, room.bytes(partition), bound),
                     available(partition, view));
+        }
+    }
+
+    /** Loads what follows the records that were sent, so that the client's next fetch need not wait for the disk. */
+    void readAhead(PartitionRead sent) {
+        FetchPartition partition = sent.partition();
+        LogView view = partition.readFrom.view();
+        try {
+            long next = sent.slice().offsetLimit();
+            if (next < end(view) && !view.isCached(next, partition.maxBytes)) {
+                CompletableFuture<Void> unused =
+                        prefetcher.load(partition.readFrom.partition(), view, next, partition.maxBytes, bound);
+            }
+        } catch (IOException failure) {
+            LOG.debug("could not read ahead in {}; the next fetch meets the failure", partition.key, failure);
         }
     }
 

@@ -5,8 +5,6 @@ import io.netty.buffer.ByteBuf;
 import io.sluice.kafka.wire.MalformedRequestException;
 import io.sluice.kafka.wire.WireReader;
 import io.sluice.log.LogSlice;
-import io.sluice.log.LogView;
-import java.io.IOException;
 
 /** One answer in a {@link LinkResponse}: something of its own, then the length of its records, and the records. */
 public interface LinkAnswer {
@@ -30,9 +28,8 @@ public interface LinkAnswer {
         }
     }
 
-    /** Records to answer with, a whole batch at least; null if there are none. */
-    static LogSlice slice(LogView view, long offset, int maxBytes, LogView.Bound bound) throws IOException {
-        LogSlice slice = view.read(offset, maxBytes, true, bound);
+    /** The records to answer with; null if the slice has none, which is then released. */
+    static LogSlice unlessEmpty(LogSlice slice) {
         if (slice.length() > 0) {
             return slice;
         }

@@ -205,7 +205,8 @@ final class ServedFetches implements ConnectionStates.State, ServedLink.Answers 
 
     private LogSlice checkedSlice(ServedFetch fetch, long offset) throws IOException {
         fetch.rethrowFailure();
-        LogSlice slice = LinkAnswer.slice(fetch.view(), offset, partitionMaxBytes, LogView.Bound.LOG_END);
+        LogSlice slice =
+                LinkAnswer.unlessEmpty(fetch.view().read(offset, partitionMaxBytes, true, LogView.Bound.LOG_END));
         if (slice == null) {
             return null;
         }

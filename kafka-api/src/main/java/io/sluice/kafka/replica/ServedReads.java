@@ -174,7 +174,7 @@ final class ServedReads implements ConnectionStates.State, ServedLink.Answers {
 
     private LogReadPart readLog(long number, Read read, PartitionHandle handle, LogView view, int maxBytes) {
         try {
-            LogSlice slice = LinkAnswer.slice(view, read.offset(), maxBytes, read.bound());
+            LogSlice slice = LinkAnswer.unlessEmpty(view.readIntact(read.offset(), maxBytes, true, read.bound()));
             return slice == null ? told(number, handle, view, read.bound()) : intact(number, read, handle, view, slice);
         } catch (OffsetOutOfRangeException deletedMeanwhile) {
             // Its reader asks again, and is told where the log begins by then.

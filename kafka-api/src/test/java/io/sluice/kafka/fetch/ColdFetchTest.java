@@ -112,6 +112,20 @@ class ColdFetchTest extends FetchRig {
     }
 
     @Test
+    void theNextRecordsAreLoadedBeforeTheClientAsksForThem() throws Exception {
+        append(partitions.get(0), Batches.of("next"));
+        partitions.get(0).evictedFrom = 1;
+        CompletableFuture<Void> unused = evict(0);
+        FetchRequestData request = fromStart(0);
+        request.topics().get(0).partitions().get(0).setPartitionMaxBytes(1);
+
+        FetchResponseData response = fetch(request, BY_ID);
+
+        assertThat(all(response)).extracting(FetchRig::values).containsExactly(List.of("of 0"));
+        await().untilAsserted(() -> assertThat(partitions.get(0).diskReads).hasValue(1));
+    }
+
+    @Test
     void aBrokenDiskIsAStorageError() throws Exception {
         evict(0).complete(null);
         partitions.get(0).unreadable = true;

@@ -127,7 +127,13 @@ class FetchCodecTest {
                 random.nextLong(),
                 random.nextBoolean()
                         ? null
-                        : new FakeSlice(file, random.nextInt(1_000), 1 + random.nextInt(100_000), 0, OPEN_SLICES),
+                        : new FakeSlice(
+                                file,
+                                random.nextInt(1_000),
+                                1 + random.nextInt(100_000),
+                                0,
+                                Long.MAX_VALUE,
+                                OPEN_SLICES),
                 committedOnly
                         ? random.longs(random.nextInt(200), 0, 1L << 40)
                                 .mapToObj(id -> new AbortedTransaction(id, id + 1, id + 2))

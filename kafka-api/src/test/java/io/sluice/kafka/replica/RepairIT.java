@@ -90,6 +90,8 @@ class RepairIT {
         PartitionFolders.remove(files(1, "folder").folder());
         files(1, "compacted").deleteSegment(0);
         files(1, "tiered").deleteSegment(1);
+        files(1, "old-record").changeRecord(1_500);
+        files(1, "old-offset").raiseOffset(1_500);
         files(coordinator, OFFSETS).changeRecord(0);
         files(1, TopicNames.METADATA).changeRecord(0);
         start();
@@ -106,6 +108,17 @@ class RepairIT {
         awaitHealthyLeader(topic);
 
         assertThat(read(topic)).containsExactlyElementsOf(offsets(0, RECORDS));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"old-record", "old-offset"})
+    void aConsumerThatChecksNothingGetsNoDamageAndCausesItsRepair(String topic) {
+        awaitHealthyLeader(topic);
+
+        List<Long> offsets = read(topic);
+
+        assertThat(offsets).containsExactlyElementsOf(offsets(0, RECORDS));
+        awaitRepair(1, topic);
     }
 
     @Test
@@ -238,7 +251,7 @@ class RepairIT {
 
     private static void createTopics() throws Exception {
         List<NewTopic> topics = new ArrayList<>();
-        for (String name : List.of("deleted", "tail", "folder", "changed", "everywhere")) {
+        for (String name : List.of("deleted", "tail", "folder", "changed", "everywhere", "old-record", "old-offset")) {
             topics.add(new NewTopic(name, Map.of(0, ALL)));
         }
         for (String name : List.of("lost", "copied-record", "copied-offset")) {

@@ -95,6 +95,9 @@ public final class FakePartition implements PartitionHandle, AutoCloseable {
     /** Reads and loads wait for it, as for a slow disk. Null if all is cached. */
     private volatile CompletableFuture<Void> disk;
 
+    /** Records below this offset stay cached. */
+    public volatile long evictedFrom;
+
     /** Reads and loads that have met the slow disk. */
     public final AtomicInteger diskReads = new AtomicInteger();
 
@@ -387,7 +390,7 @@ public final class FakePartition implements PartitionHandle, AutoCloseable {
 
         @Override
         public boolean isCached(long offset, int maxBytes) {
-            return disk == null;
+            return disk == null || offset < evictedFrom;
         }
 
         @Override
@@ -397,7 +400,9 @@ public final class FakePartition implements PartitionHandle, AutoCloseable {
 
         @Override
         public LogSlice read(long offset, int maxBytes, boolean atLeastOneBatch, Bound bound) throws IOException {
-            awaitDisk();
+            if (offset >= evictedFrom) {
+                awaitDisk();
+            }
             if (unreadable) {
                 throw new IOException("the disk is broken");
             }
@@ -423,11 +428,18 @@ public final class FakePartition implements PartitionHandle, AutoCloseable {
                     ? 0
                     : batches.get(batches.size() - 1).position()
                             + batches.get(batches.size() - 1).length();
+            long stop = position + length;
+            long limit = batches.stream()
+                    .filter(batch -> batch.position() >= stop)
+                    .mapToLong(Batch::baseOffset)
+                    .findFirst()
+                    .orElse(Long.MAX_VALUE);
             return new FakeSlice(
                     file,
                     Math.max(0, position),
                     (int) (position < 0 ? 0 : Math.min(length, last - position)),
                     base,
+                    limit,
                     openSlices);
         }
 

@@ -13,7 +13,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  *
  * @param open counts the slices that are not released
  */
-public record FakeSlice(FileChannel file, long position, int length, long baseOffset, AtomicInteger open)
+public record FakeSlice(
+        FileChannel file, long position, int length, long baseOffset, long offsetLimit, AtomicInteger open)
         implements LogSlice {
     public FakeSlice {
         open.incrementAndGet();

@@ -67,7 +67,7 @@ class SecureOutputTest implements ResponseOutput {
     private void respond(int position, int length) {
         SliceWriter writer = new SliceWriter(this, 8);
         writer.buffer().writeInt(1);
-        writer.slice(new FakeSlice(file, position, length, 0, openSlices));
+        writer.slice(new FakeSlice(file, position, length, 0, Long.MAX_VALUE, openSlices));
         writer.buffer().writeInt(2);
         writer.finish();
         channel.flush();

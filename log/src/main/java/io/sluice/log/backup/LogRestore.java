@@ -76,6 +76,7 @@ public record LogRestore(int restores, long timeMs, LongPredicate commits) {
                 shared.limits(),
                 shared.openSegments(),
                 shared.decompressors(),
+                shared.checkBuffers(),
                 new LogMeters());
     }
 

@@ -21,16 +21,6 @@ public interface LogFile extends Closeable {
     /** Reads at a place of the file; fewer bytes than there is room for, or -1 at the end of the file. */
     int read(ByteBuffer into, long position) throws IOException;
 
-    /** Brings a range into the page cache, as far as the file has it, and waits for the disk. */
-    default void load(long position, int length) throws IOException {
-        ByteBuffer scratch = ByteBuffer.allocate(Math.min(length, 64 << 10));
-        for (long done = 0; done < length; done += scratch.capacity()) {
-            if (!readFully(scratch.clear(), position + done)) {
-                return;
-            }
-        }
-    }
-
     long size() throws IOException;
 
     /** Cuts the file; the append position becomes its end. */

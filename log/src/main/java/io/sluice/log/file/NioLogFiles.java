@@ -19,7 +19,6 @@ import java.util.Set;
 /** The real file system. A write that finds no space throws {@link DiskFullException}. */
 public final class NioLogFiles implements LogFiles {
     private static final int MAKE_DIRECTORIES_ATTEMPTS_MAX = 100;
-    private static final boolean LINUX = System.getProperty("os.name", "").startsWith("Linux");
 
     private final DiskReserve reserve;
     private final boolean essential;
@@ -194,23 +193,6 @@ public final class NioLogFiles implements LogFiles {
         @Override
         public int read(ByteBuffer into, long position) throws IOException {
             return channel.read(into, position);
-        }
-
-        /** Linux reads the pages for a {@code sendfile} to the null device, and copies nothing. Other systems may skip them. */
-        @Override
-        public void load(long position, int length) throws IOException {
-            if (!LINUX) {
-                LogFile.super.load(position, length);
-                return;
-            }
-            try (FileChannel nowhere = FileChannel.open(Path.of("/dev/null"), StandardOpenOption.WRITE)) {
-                long done = 0;
-                long sent;
-                do {
-                    sent = channel.transferTo(position + done, length - done, nowhere);
-                    done += sent;
-                } while (sent > 0 && done < length);
-            }
         }
 
         @Override

@@ -1,23 +1,47 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.segment;
 
-import java.util.BitSet;
+import io.sluice.log.LogCorruptException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /**
- * Estimates which bytes of a segment are in the page cache: those that were written or loaded in this period or the one
- * before. Java cannot ask the kernel without mapping the file. Thread-safe.
+ * Estimates which bytes of a segment are in the page cache, and intact there: those that were written or checked in this
+ * period or the one before. Java cannot ask the kernel without mapping the file. Thread-safe.
  */
 final class CachedBytes {
     /** So bytes count as cached for 5 to 10 seconds. */
     static final long PERIOD_MS = 5_000;
 
-    static final int BLOCK_BYTES = 64 << 10;
-
     /** What has happened in one period. */
     private static final class Period {
-        private final BitSet loadedBlocks = new BitSet(0);
+        /** The start and end of ranges of whole batches. No two of them touch. */
+        private final NavigableMap<Integer, Integer> checked = new TreeMap<>();
+
+        private final Map<Integer, LogCorruptException> damage = new HashMap<>(0);
+        private long checkedBytes;
         private int writtenFrom = Integer.MAX_VALUE;
         private boolean failed;
+
+        private int endOfRun(int position) {
+            return position >= writtenFrom ? Integer.MAX_VALUE : endOfRange(position);
+        }
+
+        private void add(int from, int to) {
+            Map.Entry<Integer, Integer> before = checked.floorEntry(from);
+            int start = before != null && before.getValue() >= from ? before.getKey() : from;
+            int end = endOfRange(to);
+            checked.subMap(start, true, to, true).clear();
+            checked.put(start, end);
+            checkedBytes += to - from;
+        }
+
+        private int endOfRange(int position) {
+            Map.Entry<Integer, Integer> range = checked.floorEntry(position);
+            return range == null ? position : Math.max(position, range.getValue());
+        }
     }
 
     private long number = Long.MIN_VALUE;
@@ -29,16 +53,21 @@ final class CachedBytes {
         current.writtenFrom = Math.min(current.writtenFrom, position);
     }
 
-    /** Both ends must lie at the border of a block, unless the segment ends there. */
-    synchronized void loaded(int from, int to, long nowMs) {
+    /** Notes the result of a check that began at a batch. */
+    synchronized void checked(int from, RangeCheck.Result result, long nowMs) {
         advance(nowMs);
-        current.loadedBlocks.set(from / BLOCK_BYTES, (to - 1) / BLOCK_BYTES + 1);
+        if (result.end() > from) {
+            current.add(from, result.end());
+        }
+        if (result.damage() != null) {
+            current.damage.put(result.end(), result.damage());
+        }
     }
 
-    /** What was loaded in both periods, which shows the pace of the readers. */
-    synchronized long loadedBytes(long nowMs) {
+    /** What was checked in both periods, which shows the pace of the readers. */
+    synchronized long checkedBytes(long nowMs) {
         advance(nowMs);
-        return (long) (current.loadedBlocks.cardinality() + previous.loadedBlocks.cardinality()) * BLOCK_BYTES;
+        return current.checkedBytes + previous.checkedBytes;
     }
 
     synchronized void failed(long nowMs) {
@@ -51,15 +80,16 @@ final class CachedBytes {
         return current.failed || previous.failed;
     }
 
-    synchronized boolean contains(int from, int to, long nowMs) {
+    /** How far the batches from a position on are cached, and the damage that a check has met there. */
+    synchronized RangeCheck.Result from(int position, int size, long nowMs) {
         advance(nowMs);
-        int end = Math.min(to, Math.min(current.writtenFrom, previous.writtenFrom));
-        for (int block = from / BLOCK_BYTES; from < end && block <= (end - 1) / BLOCK_BYTES; block++) {
-            if (!current.loadedBlocks.get(block) && !previous.loadedBlocks.get(block)) {
-                return false;
+        for (int end = position, next; end < size; end = next) {
+            next = Math.max(current.endOfRun(end), previous.endOfRun(end));
+            if (next == end) {
+                return new RangeCheck.Result(end, current.damage.getOrDefault(end, previous.damage.get(end)));
             }
         }
-        return true;
+        return new RangeCheck.Result(size, null);
     }
 
     private void advance(long nowMs) {

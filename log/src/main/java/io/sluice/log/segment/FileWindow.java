@@ -25,11 +25,20 @@ final class FileWindow {
 
     /** @param tolerantBelow pages below this position that the disk can't read count as zeros, and so as damage */
     FileWindow(LogFile file, int size, int tolerantBelow, LongConsumer throttle) {
+        this(file, size, tolerantBelow, throttle, ByteBuffer.allocate(Math.min(WINDOW_BYTES, size)));
+    }
+
+    /** Reads through the caller's buffer. Every page that the disk can't read counts as damage. */
+    FileWindow(LogFile file, int size, ByteBuffer buffer) {
+        this(file, size, size, bytes -> {}, buffer);
+    }
+
+    private FileWindow(LogFile file, int size, int tolerantBelow, LongConsumer throttle, ByteBuffer buffer) {
         this.file = file;
         this.size = size;
         this.tolerantBelow = tolerantBelow;
         this.throttle = throttle;
-        this.buffer = ByteBuffer.allocate(Math.min(WINDOW_BYTES, size)).limit(0);
+        this.buffer = buffer.clear().limit(0);
     }
 
     int size() {
@@ -74,7 +83,7 @@ final class FileWindow {
     private int load(int position, int bytes, boolean readAhead) throws IOException {
         if (position < bufferAt || position - bufferAt + bytes > buffer.limit()) {
             bufferAt = position;
-            buffer.limit(Math.min(size - position, readAhead ? WINDOW_BYTES : PAGE_BYTES));
+            buffer.limit(Math.min(size - position, readAhead ? buffer.capacity() : PAGE_BYTES));
             if (!read(buffer.slice(), position)) {
                 readPages();
             }

@@ -28,7 +28,6 @@ public final class Segment {
     private final IndexFile indexFile;
     private final AbortedFile aborted;
     private final SegmentReader reader;
-    private final SegmentLoader loader;
 
     // The writer's.
     private int sizeBytes;
@@ -51,6 +50,7 @@ public final class Segment {
     private volatile boolean dense;
 
     private volatile OffsetCheck offsetCheck;
+    private volatile SegmentLoader loader;
 
     /** What compaction made of this segment; views that were taken before go on with it. */
     private volatile Segment replacement;
@@ -111,10 +111,10 @@ public final class Segment {
         return segment;
     }
 
-    /** A complete segment in a file of any name, without other files: a chunk from the object store. */
+    /** A complete segment in a file of any name, without other files: a chunk that was just downloaded. */
     public static Segment ofFile(
-            LogFiles files, OpenSegments pool, Path file, SegmentSummary content, SegmentIndex index) {
-        return built(
+            LogFiles files, OpenSegments pool, Path file, SegmentSummary content, SegmentIndex index, long nowMs) {
+        Segment segment = built(
                 files,
                 pool,
                 file.getParent(),
@@ -123,6 +123,8 @@ public final class Segment {
                 (int) content.sizeBytes(),
                 content.endOffset(),
                 new IndexFile.Content(index, content.maxTimestampMs()));
+        segment.loader.written(0, nowMs);
+        return segment;
     }
 
     public long baseOffset() {
@@ -193,6 +195,7 @@ public final class Segment {
         recent = new RecentBatches();
         publish();
         handle.letGo(); // The name may belong to another file by now.
+        loader = new SegmentLoader(this, handle);
         if (!damage.isEmpty()) {
             files.delete(indexFile.path());
             files.essential().create(path()).close();
@@ -579,5 +582,6 @@ public final class Segment {
         // at once: a reader that saw less than is there would pass the segment over
         maxTimestampMs = largest[0];
         publish();
+        loader = new SegmentLoader(this, handle);
     }
 }

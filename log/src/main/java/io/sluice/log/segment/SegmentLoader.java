@@ -1,10 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.segment;
 
+import io.sluice.log.LogContext;
 import java.io.IOException;
-import java.time.InstantSource;
+import java.util.function.LongToIntFunction;
 
-/** Brings what a read of a segment needs into memory, and tells without I/O whether it is there. Thread-safe. */
+/**
+ * Brings what a read of a segment needs into memory, checks it on the way, and tells without I/O whether it is there.
+ * Thread-safe. A segment takes a new loader when its holes change or it is truncated.
+ */
 final class SegmentLoader {
     /** A reader that continues gets this many further reads loaded, so that most of its reads need no other thread. */
     private static final int READS_AHEAD = 3;
@@ -13,6 +17,20 @@ final class SegmentLoader {
     private static final int PACE_DIVISOR = 4;
 
     private static final int AHEAD_BYTES_MAX = 16 << 20;
+
+    /** The most that a read checks by itself, if nobody has loaded its first batch. */
+    private static final int UNLOADED_BYTES_MAX = 1 << 20;
+
+    /**
+     * What a reader knows.
+     *
+     * @param epochAt negative where the log's history says nothing
+     */
+    record Reader(Extent extent, LongToIntFunction epochAt, LogContext context) {
+        private long nowMs() {
+            return context.clock().millis();
+        }
+    }
 
     private final Segment segment;
     private final SegmentHandle handle;
@@ -32,7 +50,8 @@ final class SegmentLoader {
         SegmentIndex.Snapshot index = segment.indexInMemory();
         if (index != null) {
             int start = segment.reader().approximatePosition(index, offset, size);
-            if (cached.contains(start, end(index, start, maxBytes, size), nowMs)) {
+            RangeCheck.Result known = cached.from(start, size, nowMs);
+            if (known.end() >= end(index, start, maxBytes, size) || known.damage() != null) {
                 return true;
             }
         }
@@ -41,25 +60,58 @@ final class SegmentLoader {
     }
 
     /** Waits for the disk. */
-    void load(long offset, int maxBytes, int size, InstantSource clock) {
+    void load(long offset, int maxBytes, Reader reader) {
         try {
+            int size = reader.extent().sizeBytes();
             SegmentIndex.Snapshot index = segment.index();
             int start = segment.reader().approximatePosition(index, offset, size);
-            boolean continues = cached.contains(start, start + 1, clock.millis());
-            long wanted = Math.max((long) READS_AHEAD * maxBytes, cached.loadedBytes(clock.millis()) / PACE_DIVISOR);
-            long ahead = continues ? Math.min(wanted, AHEAD_BYTES_MAX) : 0;
-            int from = blockStart(start);
-            int last = blockStart(end(index, start, maxBytes + ahead, size) - 1);
-            int to = (int) Math.min(size, (long) last + CachedBytes.BLOCK_BYTES);
-            SegmentHandle.OpenFile open = handle.acquire(false);
-            try {
-                open.file().load(from, to - from);
-            } finally {
-                open.release();
+            RangeCheck.Result known = cached.from(start, size, reader.nowMs());
+            if (known.end() < end(index, start, maxBytes, size) && known.damage() == null) {
+                long lately = cached.checkedBytes(reader.nowMs());
+                // A slow reader would come back only after the check has expired.
+                boolean continues = known.end() > start && lately > 2L * maxBytes;
+                long wanted = Math.max((long) READS_AHEAD * maxBytes, lately / PACE_DIVISOR);
+                long ahead = continues ? Math.min(wanted, AHEAD_BYTES_MAX) : 0;
+                check(known.end(), end(index, start, maxBytes + ahead, size), reader);
             }
-            cached.loaded(from, to, clock.millis());
         } catch (IOException | RuntimeException failure) {
-            cached.failed(clock.millis());
+            cached.failed(reader.nowMs());
+        }
+    }
+
+    /**
+     * The position up to which a read may take batches. Waits for the disk unless the first one is cached.
+     *
+     * @param first position of that batch; the segment's size if the read goes on in the next segment
+     * @throws io.sluice.log.LogCorruptException if that batch is damaged, or one that has led to it
+     */
+    int intactEnd(long offset, int first, int maxBytes, Reader reader) throws IOException {
+        int size = reader.extent().sizeBytes();
+        SegmentIndex.Snapshot index = segment.index();
+        int start = Math.min(first, segment.reader().approximatePosition(index, offset, size));
+        int needed = (int) Math.min(size, first + 1L);
+        RangeCheck.Result known = cached.from(start, size, reader.nowMs());
+        if (known.end() < needed && known.damage() == null) {
+            int wanted = end(index, start, Math.min(maxBytes, UNLOADED_BYTES_MAX), size);
+            known = check(known.end(), Math.max(needed, wanted), reader);
+        }
+        if (known.end() < needed) {
+            throw known.damage();
+        }
+        return known.end();
+    }
+
+    private RangeCheck.Result check(int from, int to, Reader reader) throws IOException {
+        SegmentHandle.OpenFile open = handle.acquire(false);
+        try {
+            RangeCheck.Result found = new RangeCheck(segment, reader.extent(), reader.epochAt())
+                    .run(open.file(), from, to, reader.context().checkBuffers());
+            // A check begins at an entry of the index, so it can meet damage before the batches that were asked for.
+            RangeCheck.Result result = new RangeCheck.Result(Math.max(from, found.end()), found.damage());
+            cached.checked(from, result, reader.nowMs());
+            return result;
+        } finally {
+            open.release();
         }
     }
 
@@ -69,9 +121,5 @@ final class SegmentLoader {
         return next < index.count()
                 ? (int) Math.min(size, index.position(next) + Math.max(FileWindow.PAGE_BYTES, maxBytes))
                 : size;
-    }
-
-    private static int blockStart(int position) {
-        return position - position % CachedBytes.BLOCK_BYTES;
     }
 }

@@ -212,6 +212,16 @@ public final class SegmentedView implements LogView {
 
     @Override
     public LogSlice read(long offset, int maxBytes, boolean atLeastOneBatch, Bound bound) throws IOException {
+        return read(offset, maxBytes, atLeastOneBatch, bound, false);
+    }
+
+    @Override
+    public LogSlice readIntact(long offset, int maxBytes, boolean atLeastOneBatch, Bound bound) throws IOException {
+        return read(offset, maxBytes, atLeastOneBatch, bound, true);
+    }
+
+    private LogSlice read(long offset, int maxBytes, boolean atLeastOneBatch, Bound bound, boolean checked)
+            throws IOException {
         long end = offsetOf(bound);
         if (offset < logStartOffset || offset > end) {
             throw new OffsetOutOfRangeException("offset " + offset + " is not between the log start offset "
@@ -221,10 +231,10 @@ public final class SegmentedView implements LogView {
         if (offset == end) {
             return new EmptySlice(offset);
         }
+        Amount amount = new Amount(maxBytes, atLeastOneBatch, checked);
         for (int i = segmentOf(offset); i < segments.length && segments[i].baseOffset() < readable; i++) {
             int at = i;
-            LogSlice slice =
-                    in(i, (segment, size) -> slice(at, segment, size, offset, readable, maxBytes, atLeastOneBatch));
+            LogSlice slice = in(i, (segment, size) -> slice(at, segment, size, offset, readable, amount));
             if (slice != null) {
                 return slice;
             }
@@ -235,10 +245,11 @@ public final class SegmentedView implements LogView {
         return new EmptySlice(offset);
     }
 
+    /** @param checked the slice ends before the first batch that is not known to be intact */
+    private record Amount(int maxBytes, boolean atLeastOneBatch, boolean checked) {}
+
     /** Null if the segment has nothing in the range. Its holes count even if they were found after this view was taken. */
-    private LogSlice slice(
-            int i, Segment segment, int size, long offset, long end, int maxBytes, boolean atLeastOneBatch)
-            throws IOException {
+    private LogSlice slice(int i, Segment segment, int size, long offset, long end, Amount amount) throws IOException {
         int start = segment.reader().locate(offset, size);
         int stop = endPosition(i, segment, size, end);
         Hole hole = segment.holeFrom(offset);
@@ -248,11 +259,20 @@ public final class SegmentedView implements LogView {
             }
             stop = Math.min(stop, hole.start());
         }
+        if (amount.checked() && size > 0) {
+            stop = Math.min(stop, segment.loader().intactEnd(offset, start, amount.maxBytes(), readerOf(i, segment)));
+        }
         if (start >= stop) {
             return null;
         }
-        FileSlice cut = segment.reader().slice(start, stop, maxBytes, atLeastOneBatch);
+        FileSlice cut = segment.reader().slice(start, stop, amount.maxBytes(), amount.atLeastOneBatch());
         return cut == null ? new EmptySlice(offset) : cut;
+    }
+
+    private SegmentLoader.Reader readerOf(int i, Segment segment) {
+        // A replacement may reach beyond this view, and so beyond its history of epochs.
+        return new SegmentLoader.Reader(
+                extentOf(i, segment), offset -> offset < logEndOffset ? epochs.epochAt(offset) : -1, context);
     }
 
     @Override
@@ -266,7 +286,7 @@ public final class SegmentedView implements LogView {
         return in(i, (segment, size) -> {
             Hole hole = segment.holeFrom(from);
             long end = hole != null && hole.from() > from ? Math.min(segmentEnd, hole.from()) : segmentEnd;
-            LogSlice found = slice(i, segment, size, from, end, maxBytes, true);
+            LogSlice found = slice(i, segment, size, from, end, new Amount(maxBytes, true, false));
             LogSlice slice = found == null ? new EmptySlice(from) : found;
             try {
                 return new VerifiedRead(segment, extentOf(i, segment), epochs).of(slice, from, Math.min(to, end));
@@ -287,7 +307,7 @@ public final class SegmentedView implements LogView {
         Segment segment = segments[i];
         while (true) {
             try {
-                return question.ask(segment, segment == segments[i] ? sizeOf(i) : segment.sizeBytes());
+                return question.ask(segment, sizeOf(i, segment));
             } catch (OffsetOutOfRangeException | LogCorruptException e) {
                 Segment latest = segment.latest();
                 if (latest == segment) {
@@ -320,7 +340,8 @@ public final class SegmentedView implements LogView {
     @Override
     public boolean isCached(long offset, int maxBytes) {
         long nowMs = context.clock().millis();
-        return inSegmentsOfRead(offset, (segment, size) -> segment.loader().isCached(offset, maxBytes, size, nowMs));
+        return inSegmentsOfRead(
+                offset, (i, segment) -> segment.loader().isCached(offset, maxBytes, sizeOf(i, segment), nowMs));
     }
 
     @Override
@@ -330,8 +351,8 @@ public final class SegmentedView implements LogView {
         try {
             // The read comes first, because other readers rely on the index and the aborts once the bytes are loaded.
             rehearseRead(offset, maxBytes, bound);
-            inSegmentsOfRead(offset, (segment, size) -> {
-                segment.loader().load(offset, maxBytes, size, context.clock());
+            inSegmentsOfRead(offset, (i, segment) -> {
+                segment.loader().load(offset, maxBytes, readerOf(i, segment));
                 return true;
             });
         } finally {
@@ -355,14 +376,14 @@ public final class SegmentedView implements LogView {
     }
 
     /** Tests the segment that holds an offset, and the next one with batches if a gap may lead a read there. */
-    private boolean inSegmentsOfRead(long offset, BiPredicate<Segment, Integer> test) {
+    private boolean inSegmentsOfRead(long offset, BiPredicate<Integer, Segment> test) {
         if (offset < logStartOffset || offset >= logEndOffset) {
             return true;
         }
         for (int i = segmentOf(offset); i < segments.length; i++) {
             Segment segment = segments[i].latest();
-            int size = segment == segments[i] ? sizeOf(i) : segment.sizeBytes();
-            if (size > 0 && !test.test(segment, size)) {
+            int size = sizeOf(i, segment);
+            if (size > 0 && !test.test(i, segment)) {
                 return false;
             }
             if (size > 0 && (offset <= segment.baseOffset() || !mayHaveGaps(offset))) {
@@ -473,6 +494,11 @@ public final class SegmentedView implements LogView {
     /** The last segment that begins at or before an offset. */
     private int segmentOf(long offset) {
         return SegmentSet.indexOf(segments, offset);
+    }
+
+    /** @param segment the one at this place, or its replacement */
+    private int sizeOf(int i, Segment segment) {
+        return segment == segments[i] ? sizeOf(i) : segment.sizeBytes();
     }
 
     private int sizeOf(int segment) {

@@ -8,6 +8,7 @@ import io.sluice.log.batch.Batch;
 import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.file.LogFile;
 import io.sluice.log.file.LogFiles;
+import io.sluice.log.segment.Extent;
 import io.sluice.log.segment.Segment;
 import io.sluice.log.segment.SegmentIndex;
 import java.io.IOException;
@@ -75,6 +76,11 @@ public final class ChunkCache {
         }
     }
 
+    void discard(String key, Trailer.Chunk chunk, LogCorruptException damage) {
+        LOG.warn("{}; the records are downloaded again. Check the disk", damage.getMessage());
+        cache.forget(key + "@" + chunk.position());
+    }
+
     private long size(Trailer.Chunk chunk) {
         return Math.max(chunk.bytes(), settings.chunkBytes() / SMALLEST_PART);
     }
@@ -92,12 +98,17 @@ public final class ChunkCache {
                     + " to " + (chunk.endOffset() - 1) + " have a wrong CRC");
         }
         SegmentIndex index = index(bytes, chunk.baseOffset());
+        long fingerprint = Batch.in(bytes.duplicate()).stream()
+                .mapToLong(batch -> Extent.fingerprintOf(batch.baseOffset(), batch.lastOffset() + 1))
+                .sum();
         Segment segment = Segment.ofFile(
                 logs.files(),
                 logs.openSegments(),
                 write(bytes),
                 new SegmentSummary(chunk.baseOffset(), chunk.endOffset(), chunk.bytes(), chunk.maxTimestampMs()),
-                index);
+                index,
+                logs.clock().millis());
+        segment.setFingerprint(fingerprint);
         return new DownloadCache.Sized<>(segment, size(chunk));
     }
 

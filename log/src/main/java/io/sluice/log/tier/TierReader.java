@@ -6,7 +6,6 @@ import io.sluice.log.LogCorruptException;
 import io.sluice.log.LogView;
 import io.sluice.log.NotCachedException;
 import io.sluice.log.OffsetOutOfRangeException;
-import io.sluice.log.epoch.LeaderEpochHistory;
 import io.sluice.log.segment.Segment;
 import io.sluice.log.segment.SegmentSet;
 import io.sluice.log.segment.SegmentedView;
@@ -128,9 +127,10 @@ public final class TierReader {
     }
 
     /** A chunk as a log that has the offsets between {@code start} and {@code end}. */
-    LogView open(Manifest.Entry segment, Trailer.Chunk chunk, long start, long end) throws IOException {
+    LogView open(Place place, long start, long end) throws IOException {
+        Trailer.Chunk chunk = place.chunk();
         LogContext logs = objects.tier().logs();
-        Segment file = objects.tier().chunks().get(objects.key(segment.name()), chunk, this);
+        Segment file = objects.tier().chunks().get(objects.key(place.object().name()), chunk, this);
         long visibleEnd = Math.min(end, chunk.endOffset());
         return new SegmentedView(
                 new SegmentSet(logs.files(), logs.openSegments(), file.path().getParent(), List.of(file), start),
@@ -139,8 +139,13 @@ public final class TierReader {
                 visibleEnd,
                 chunk.endOffset(),
                 -1,
-                LeaderEpochHistory.EMPTY,
+                place.trailer().epochs(),
                 logs);
+    }
+
+    /** The next read downloads a chunk again, whose file in the cache is damaged. */
+    void discard(Place place, LogCorruptException damage) {
+        objects.tier().chunks().discard(objects.key(place.object().name()), place.chunk(), damage);
     }
 
     void readAhead(Place from, long limit) {

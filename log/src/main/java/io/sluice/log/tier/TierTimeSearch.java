@@ -38,10 +38,11 @@ record TierTimeSearch(TierReader reader, long start, long end) {
     }
 
     private LogView.TimestampedOffset firstIn(Manifest.Entry segment, long from, long timestampMs) throws IOException {
-        for (Trailer.Chunk chunk : reader.trailer(segment).chunks()) {
+        Trailer trailer = reader.trailer(segment);
+        for (Trailer.Chunk chunk : trailer.chunks()) {
             if (chunk.maxTimestampMs() >= timestampMs && chunk.endOffset() > from && chunk.baseOffset() < end) {
-                LogView.TimestampedOffset found =
-                        reader.open(segment, chunk, from, end).offsetForTimestamp(timestampMs, ALL);
+                LogView.TimestampedOffset found = reader.open(new TierReader.Place(segment, trailer, chunk), from, end)
+                        .offsetForTimestamp(timestampMs, ALL);
                 if (found != null) {
                     return found;
                 }
@@ -72,12 +73,13 @@ record TierTimeSearch(TierReader reader, long start, long end) {
     private LogView.TimestampedOffset latestIn(Manifest.Entry segment, long from, LogView.TimestampedOffset before)
             throws IOException {
         LogView.TimestampedOffset best = before;
-        for (Trailer.Chunk chunk : latestFirst(reader.trailer(segment).chunks(), Trailer.Chunk::maxTimestampMs)) {
+        Trailer trailer = reader.trailer(segment);
+        for (Trailer.Chunk chunk : latestFirst(trailer.chunks(), Trailer.Chunk::maxTimestampMs)) {
             if (chunk.endOffset() > from
                     && chunk.baseOffset() < end
                     && beats(chunk.maxTimestampMs(), chunk.baseOffset(), best)) {
-                LogView.TimestampedOffset found =
-                        reader.open(segment, chunk, from, end).offsetOfMaxTimestamp(ALL);
+                LogView.TimestampedOffset found = reader.open(new TierReader.Place(segment, trailer, chunk), from, end)
+                        .offsetOfMaxTimestamp(ALL);
                 if (found != null && beats(found.timestampMs(), found.offset(), best)) {
                     best = found;
                 }

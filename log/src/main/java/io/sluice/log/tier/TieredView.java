@@ -3,6 +3,7 @@ package io.sluice.log.tier;
 
 import io.sluice.log.AbortedTransaction;
 import io.sluice.log.Damage;
+import io.sluice.log.LogCorruptException;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
 import io.sluice.log.LogView.Bound;
@@ -39,6 +40,11 @@ public record TieredView(
         T ask() throws IOException;
     }
 
+    @FunctionalInterface
+    private interface Read {
+        LogSlice of(LogView view, long offset, Bound bound) throws IOException;
+    }
+
     @Override
     public long localStartOffset() {
         return local.logStartOffset();
@@ -73,15 +79,30 @@ public record TieredView(
 
     @Override
     public LogSlice read(long offset, int maxBytes, boolean atLeastOneBatch, Bound bound) throws IOException {
+        return read(offset, bound, (view, from, upTo) -> view.read(from, maxBytes, atLeastOneBatch, upTo));
+    }
+
+    @Override
+    public LogSlice readIntact(long offset, int maxBytes, boolean atLeastOneBatch, Bound bound) throws IOException {
+        return read(offset, bound, (view, from, upTo) -> view.readIntact(from, maxBytes, atLeastOneBatch, upTo));
+    }
+
+    private LogSlice read(long offset, Bound bound, Read read) throws IOException {
         if (offset < logStartOffset) {
             throw new OffsetOutOfRangeException("offset " + offset + " is below the log start " + logStartOffset);
         }
         TierReader.Place place = offset < localStartOffset() ? locate(offset) : null;
         if (place == null) {
-            return ofLocal(() -> local.read(Math.max(offset, localStartOffset()), maxBytes, atLeastOneBatch, bound));
+            return ofLocal(() -> read.of(local, Math.max(offset, localStartOffset()), bound));
         }
-        LogView chunk = reader.open(place.object(), place.chunk(), logStartOffset, localStartOffset());
-        LogSlice slice = ofCache(() -> chunk.read(offset, maxBytes, atLeastOneBatch, Bound.HIGH_WATERMARK));
+        LogView chunk = reader.open(place, logStartOffset, localStartOffset());
+        LogSlice slice;
+        try {
+            slice = ofCache(() -> read.of(chunk, offset, Bound.HIGH_WATERMARK));
+        } catch (LogCorruptException damage) {
+            reader.discard(place, damage);
+            throw again();
+        }
         // Whoever gets to the second half of a chunk probably reads on.
         if (slice.position() + slice.length() > place.chunk().bytes() / 2) {
             reader.readAhead(place, localStartOffset());

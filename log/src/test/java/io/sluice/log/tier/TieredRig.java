@@ -159,7 +159,7 @@ final class TieredRig {
     }
 
     List<Batch> batchesAt(long offset) throws IOException {
-        LogSlice slice = ask(view -> view.read(offset, 1 << 20, true, LogView.Bound.LAST_STABLE_OFFSET));
+        LogSlice slice = ask(view -> view.readIntact(offset, 1 << 20, true, LogView.Bound.LAST_STABLE_OFFSET));
         try {
             return Batch.in(slice.copy());
         } finally {

@@ -11,12 +11,15 @@ import io.sluice.log.LogView;
 import io.sluice.log.NotCachedException;
 import io.sluice.log.OffsetOutOfRangeException;
 import io.sluice.log.TestConfig;
+import io.sluice.log.batch.Batch;
 import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.batch.EndMarker;
 import io.sluice.log.compaction.MemoryFiles;
+import io.sluice.log.file.LogFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -91,6 +94,26 @@ class TieredViewTest {
 
         assertThat(rig.log.view().localStartOffset()).isPositive();
         assertThat(rig.readCommitted()).isEqualTo(offsets);
+    }
+
+    /** The bytes are of the offset, the epoch and the value. */
+    @ParameterizedTest
+    @ValueSource(ints = {7, 15, 100})
+    void aChunkThatChangesInTheCacheIsDownloadedAgain(int at) throws IOException {
+        TieredRig rig = new TieredRig();
+        rig.append(40);
+        rig.uploadAndEvict();
+        ByteBuffer written = rig.batchesAt(0).get(0).bytes();
+        Path chunk = Path.of("/data/cache/1.chunk");
+        ByteBuffer bytes = rig.files.readWhole(chunk);
+        LogFile file = rig.files.open(chunk);
+        file.truncate(0);
+        file.append(bytes.put(at, (byte) (bytes.get(at) ^ 1)));
+        rig.nowMs += 10_000;
+
+        Batch received = rig.batchesAt(0).get(0);
+
+        assertThat(received.bytes()).isEqualTo(written);
     }
 
     @Test

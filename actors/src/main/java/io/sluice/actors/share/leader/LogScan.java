@@ -97,7 +97,7 @@ final class LogScan {
         if (stopsAtColdRecords()) {
             return;
         }
-        LogSlice slice = view.read(offset, Integer.MAX_VALUE, true, config.bound());
+        LogSlice slice = view.readIntact(offset, Integer.MAX_VALUE, true, config.bound());
         scanned = 0;
         taken = 0;
         try {

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Random faults seldom change a byte that is read before its repair. Here a real consumer always meets one. */
+/**
+ * Random faults seldom change a byte that a consumer gets, because the node leaves only its newest records unchecked.
+ * Here a real consumer meets one.
+ */
 @Tag("slow")
 class WrongCrcIT {
     @RegisterExtension
