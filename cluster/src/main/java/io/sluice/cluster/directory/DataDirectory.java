@@ -60,7 +60,7 @@ public final class DataDirectory implements AutoCloseable {
     /** @throws StartupException if the directory can't be this node's */
     public static DataDirectory open(Path path, int nodeId) {
         try {
-            Files.createDirectories(path);
+            create(path.toAbsolutePath());
         } catch (FileAlreadyExistsException file) {
             throw new StartupException("data directory " + path + " is a file: choose another path with --data");
         } catch (IOException unusable) {
@@ -80,6 +80,20 @@ public final class DataDirectory implements AutoCloseable {
         } catch (StartupException refused) {
             closeQuietly(lock);
             throw refused;
+        }
+    }
+
+    /** Forces the name of each new folder, because a power loss could otherwise take the folder with all that was forced into it. */
+    private static void create(Path folder) throws IOException {
+        Path existing = folder;
+        while (!Files.exists(existing) && existing.getParent() != null) {
+            existing = existing.getParent();
+        }
+        Files.createDirectories(folder);
+        for (Path created = folder; !created.equals(existing); created = created.getParent()) {
+            if (Files.isReadable(created.getParent())) {
+                new NioLogFiles().forceDirectory(created.getParent());
+            }
         }
     }
 

@@ -46,6 +46,12 @@ class DataDirectoryTest {
     }
 
     @Test
+    void aNewDirectorySurvivesAPowerLoss() throws Exception {
+        assertThat(ForcedFiles.whileOpening(() -> DataDirectory.open(folder.resolve("new/data"), 1)))
+                .contains(folder.resolve("new"), folder);
+    }
+
+    @Test
     void isUsedByOneNodeAtATime() throws Exception {
         // Given
         try (DataDirectory directory = DataDirectory.open(folder, 1)) {
