@@ -71,6 +71,26 @@ class StoredDataIT {
     }
 
     @Test
+    void allThatAKilledNodeHasStoredIsRead(@TempDir Path data) throws Exception {
+        // Given a node that did not force its records, and a machine that has not been restarted since
+        StoredVersion.unpack("version-1-killed", data);
+        System.setProperty("sluice.boot.id", "stored");
+
+        // When
+        try (SluiceBroker broker = start(data);
+                SampleTransactions transactions = new SampleTransactions(broker.bootstrap())) {
+            List<String> contents = StoredContents.of(broker.bootstrap());
+            transactions.commit("new", 5);
+
+            // Then
+            assertThat(contents).isEqualTo(Files.readAllLines(StoredVersion.resource("version-1-killed.txt")));
+            assertThat(transactions.readUntil("new")).containsExactly("first", "second", "new");
+        } finally {
+            System.clearProperty("sluice.boot.id");
+        }
+    }
+
+    @Test
     void storedTransactionsKeepTheirOutcomeAndAnOpenOneIsAborted(@TempDir Path folder) throws Exception {
         // Given: a committed, an aborted, a committed and an open transaction, with the offsets 1 to 4
         Path data = folder.resolve("data");
