@@ -26,6 +26,10 @@ import java.util.function.BiPredicate;
 public final class SegmentedView implements LogView {
     private final Segment[] segments;
     private final Extent active;
+
+    /** After a truncation, this view's checks take the new batches for damage. Later views must not learn that. */
+    private final SegmentLoader activeLoader;
+
     private final List<Damage> damage;
     private final List<Damage> undecided;
     private final long sizeBytes;
@@ -53,6 +57,7 @@ public final class SegmentedView implements LogView {
             LogContext context) {
         this.segments = segments.array();
         this.active = segments.active().extent();
+        this.activeLoader = segments.active().loader();
         this.damage = segments.damage();
         this.undecided = segments.undecided();
         this.sizeBytes = segments.sizeBytes();
@@ -260,13 +265,18 @@ public final class SegmentedView implements LogView {
             stop = Math.min(stop, hole.start());
         }
         if (amount.checked() && size > 0) {
-            stop = Math.min(stop, segment.loader().intactEnd(offset, start, amount.maxBytes(), readerOf(i, segment)));
+            stop = Math.min(
+                    stop, loaderOf(i, segment).intactEnd(offset, start, amount.maxBytes(), readerOf(i, segment)));
         }
         if (start >= stop) {
             return null;
         }
         FileSlice cut = segment.reader().slice(start, stop, amount.maxBytes(), amount.atLeastOneBatch());
         return cut == null ? new EmptySlice(offset) : cut;
+    }
+
+    private SegmentLoader loaderOf(int i, Segment segment) {
+        return i == segments.length - 1 && segment == segments[i] ? activeLoader : segment.loader();
     }
 
     private SegmentLoader.Reader readerOf(int i, Segment segment) {
@@ -341,7 +351,7 @@ public final class SegmentedView implements LogView {
     public boolean isCached(long offset, int maxBytes) {
         long nowMs = context.clock().millis();
         return inSegmentsOfRead(
-                offset, (i, segment) -> segment.loader().isCached(offset, maxBytes, sizeOf(i, segment), nowMs));
+                offset, (i, segment) -> loaderOf(i, segment).isCached(offset, maxBytes, sizeOf(i, segment), nowMs));
     }
 
     @Override
@@ -352,7 +362,7 @@ public final class SegmentedView implements LogView {
             // The read comes first, because other readers rely on the index and the aborts once the bytes are loaded.
             rehearseRead(offset, maxBytes, bound);
             inSegmentsOfRead(offset, (i, segment) -> {
-                segment.loader().load(offset, maxBytes, readerOf(i, segment));
+                loaderOf(i, segment).load(offset, maxBytes, readerOf(i, segment));
                 return true;
             });
         } finally {

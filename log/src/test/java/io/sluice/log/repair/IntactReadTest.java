@@ -78,6 +78,23 @@ class IntactReadTest {
                         .isEqualTo(2));
     }
 
+    @Example
+    void aViewFromBeforeATruncationRaisesNoFalseAlarm() throws IOException {
+        Replica replica = new Replica(new MemoryFiles(), new TestConfig().build());
+        replica.append(BatchBuilder.create().add(replica.nowMs, null, new byte[10]), 1);
+        replica.append(BatchBuilder.create().add(replica.nowMs, null, new byte[10]), 1);
+        LogView before = replica.log.view();
+        replica.log.truncateTo(1);
+        replica.append(BatchBuilder.create().add(replica.nowMs, null, new byte[20]), 2);
+        replica.nowMs += LATER_MS;
+
+        before.load(0, 1 << 20, ALL);
+
+        assertThat(batchesAt(replica.view(), 1, 1 << 20))
+                .extracting(Batch::leaderEpoch)
+                .containsExactly(2);
+    }
+
     /** Reads as a client does, whose replica checks the segment that a failed read names. */
     private static NavigableMap<Long, ByteBuffer> readAll(Replica replica, boolean loads) throws IOException {
         NavigableMap<Long, ByteBuffer> all = new TreeMap<>();
