@@ -31,7 +31,6 @@ services:
       --seeds sluice-1:2551,sluice-2:2551,sluice-3:2551 --voters 1,2,3
       -D listeners=PLAINTEXT://0.0.0.0:9092,HOST://0.0.0.0:19092 -D listener.security.protocol.map=HOST:PLAINTEXT
       -D advertised.listeners=PLAINTEXT://sluice-1:9092,HOST://127.0.0.1:9092
-      -D default.replication.factor=3 -D min.insync.replicas=2
 
   sluice-2:
     <<: *node
@@ -44,7 +43,6 @@ services:
       --seeds sluice-1:2551,sluice-2:2551,sluice-3:2551 --voters 1,2,3
       -D listeners=PLAINTEXT://0.0.0.0:9093,HOST://0.0.0.0:19093 -D listener.security.protocol.map=HOST:PLAINTEXT
       -D advertised.listeners=PLAINTEXT://sluice-2:9093,HOST://127.0.0.1:9093
-      -D default.replication.factor=3 -D min.insync.replicas=2
 
   sluice-3:
     <<: *node
@@ -57,7 +55,6 @@ services:
       --seeds sluice-1:2551,sluice-2:2551,sluice-3:2551 --voters 1,2,3
       -D listeners=PLAINTEXT://0.0.0.0:9094,HOST://0.0.0.0:19094 -D listener.security.protocol.map=HOST:PLAINTEXT
       -D advertised.listeners=PLAINTEXT://sluice-3:9094,HOST://127.0.0.1:9094
-      -D default.replication.factor=3 -D min.insync.replicas=2
 
 volumes:
   data-1:

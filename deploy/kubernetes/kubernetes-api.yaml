@@ -187,8 +187,6 @@ spec:
           sluice.cluster.voters=0,1,2
           sluice.cluster.discovery=kubernetes-api
           sluice.cluster.discovery.selector=app.kubernetes.io/name=sluice,app.kubernetes.io/instance=sluice
-          default.replication.factor=3
-          min.insync.replicas=2
     spec:
       serviceAccountName: sluice
       automountServiceAccountToken: true

@@ -156,8 +156,6 @@ spec:
         sluice.io/settings: |
           sluice.cluster.voters=0,1,2
           sluice.cluster.seeds=sluice-0.sluice-nodes.sluice.svc.cluster.local:2551,sluice-1.sluice-nodes.sluice.svc.cluster.local:2551,sluice-2.sluice-nodes.sluice.svc.cluster.local:2551
-          default.replication.factor=3
-          min.insync.replicas=2
     spec:
       serviceAccountName: sluice
       automountServiceAccountToken: false

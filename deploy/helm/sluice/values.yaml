@@ -50,8 +50,7 @@ resources:
 # The heap and Netty's direct buffers must fit into the limit, together with a few hundred MiB of the JVM's own; what is left is page cache.
 javaOptions: "-Xms512m -Xmx1g -XX:MaxDirectMemorySize=768m"
 
-# Settings of every broker, as docs/reference/configuration.md lists them. Where there are three nodes or more, default.replication.factor is 3 and
-# min.insync.replicas 2 unless they are set here.
+# Settings of every broker, as docs/reference/configuration.md lists them.
 settings: {}
 
 connect:

@@ -10,9 +10,6 @@ sluice.cluster.discovery={{ .Values.discovery }}
 sluice.cluster.discovery.selector=app.kubernetes.io/name={{ .Chart.Name }},app.kubernetes.io/instance={{ .Release.Name }}
 {{- end }}
 {{- $settings := .Values.settings }}
-{{- if ge (int .Values.nodes) 3 }}
-{{- $settings = merge (deepCopy $settings) (dict "default.replication.factor" 3 "min.insync.replicas" 2) }}
-{{- end }}
 {{- if include "sluice.secured" . }}
 {{- $settings = mergeOverwrite (include "sluice.securitySettings" . | fromYaml) $settings }}
 {{- end }}

@@ -26,7 +26,7 @@ import io.sluice.log.batch.Compression;
  * @param minCleanableDirtyRatio {@code min.cleanable.dirty.ratio}
  * @param flushMessages {@code flush.messages}
  * @param flushMs {@code flush.ms}
- * @param minInsyncReplicas {@code min.insync.replicas}
+ * @param minInsyncReplicas {@code min.insync.replicas}, or {@link #MIN_INSYNC_UNSET}
  */
 public record LogConfig(
         int segmentBytes,
@@ -50,6 +50,9 @@ public record LogConfig(
         long flushMs,
         int minInsyncReplicas,
         TierConfig tier) {
+
+    /** Stands for {@code min.insync.replicas} where nobody has set it. The number of replicas then decides. */
+    public static final int MIN_INSYNC_UNSET = 0;
 
     public LogConfig withTier(TierConfig other) {
         return new LogConfig(
@@ -97,6 +100,6 @@ public record LogConfig(
             0.5,
             Long.MAX_VALUE,
             Long.MAX_VALUE,
-            1,
+            MIN_INSYNC_UNSET,
             TierConfig.NEVER);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.replication;
 
+import io.sluice.log.LogConfig;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -60,7 +61,16 @@ public record ReplicaSet(int version, List<Integer> voters, int assigned, List<I
 
     /** Whether there are as many voters as {@code min.insync.replicas} wants, or as the partition can have. */
     public boolean isEnough(int minInsyncReplicas) {
-        return voters.size() >= Math.min(assigned, minInsyncReplicas);
+        int wanted = minInsyncReplicas == LogConfig.MIN_INSYNC_UNSET ? defaultMinInsync(assigned) : minInsyncReplicas;
+        return voters.size() >= Math.min(assigned, wanted);
+    }
+
+    /**
+     * The value of {@code min.insync.replicas} where it is not set. It asks for a second copy only if one more replica may
+     * fail, and never for more than a majority, so {@link #commitQuorum} does not depend on it.
+     */
+    public static int defaultMinInsync(int replicas) {
+        return replicas >= 3 ? 2 : 1;
     }
 
     /** How many voters must hold a record before it is committed. */

@@ -23,6 +23,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A partition goes on with one replica of the two that it should have. */
 class TooFewReplicasTest {
@@ -67,6 +69,15 @@ class TooFewReplicasTest {
     @Test
     void withFewerRequiredTheOneThatIsLeftIsEnough() throws Exception {
         assertThat(append(leader(1), ALL).get()).isInstanceOf(AppendResult.Appended.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2,NONE", "3,NOT_ENOUGH_REPLICAS"})
+    void byDefaultTheLastOfThreeReplicasIsNotEnough(int assigned, ErrorCode expected) throws Exception {
+        rig.spawn(0, Limits.DEFAULTS, LogConfig.DEFAULTS, new ReplicaSet(2, List.of(1), assigned))
+                .tell(PartitionCommand.Campaign.INSTANCE);
+
+        assertThat(error(append(rig.awaitLead(), ALL))).isEqualTo(expected);
     }
 
     @Test

@@ -176,9 +176,6 @@ final class ClusterCommand {
                         + " --lost");
             }
             set(connection, admin, Integer.toString(node), DRAIN, !undo);
-            if (undo) {
-                set(connection, admin, "", REBALANCE, true);
-            }
             output.say(undo ? "node " + node + " can have replicas again" : "node " + node + " is being emptied");
             progress(connection, admin, output);
         }

@@ -56,8 +56,9 @@ final class KubernetesCommand {
                     && connection
                             .await(admin.listPartitionReassignments().reassignments())
                             .isEmpty()) {
-                obstacles.add("no drain can finish while topics have more than " + plural(nodes, "replica") + " ("
-                        + ClusterStatus.some(wide) + "): run sluice topics configure TOPIC --replicas " + nodes);
+                obstacles.add("topics have more than " + plural(nodes, "replica") + " (" + ClusterStatus.some(wide)
+                        + "): a drain does not lower a number that you have chosen, so for those run"
+                        + " sluice topics configure TOPIC --replicas " + nodes);
             }
         }
         obstacles.forEach(output::warn);

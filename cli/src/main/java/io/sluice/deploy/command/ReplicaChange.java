@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.PartitionReassignment;
@@ -77,7 +78,7 @@ final class ReplicaChange {
 
     /** @param settings that the same command gives the topic */
     void planTopic(String topic, Map<String, String> settings) throws Exception {
-        plan(topic, assignments(List.of(topic)).getOrDefault(topic, List.of()), settings);
+        plan(topic, assignments(List.of(topic)).getOrDefault(topic, List.of()), settings, true);
     }
 
     /** An internal topic loses replicas only if the user names it. */
@@ -86,7 +87,7 @@ final class ReplicaChange {
                 admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
         for (var topic : assignments(names).entrySet()) {
             if (!InternalTopics.isShownAsInternal(topic.getKey()) || !lowers(topic.getValue())) {
-                plan(topic.getKey(), topic.getValue(), Map.of());
+                plan(topic.getKey(), topic.getValue(), Map.of(), false);
             }
         }
     }
@@ -95,10 +96,13 @@ final class ReplicaChange {
         return partitions.stream().anyMatch(one -> one.replicas().size() > count);
     }
 
-    private void plan(String topic, List<Assignment> partitions, Map<String, String> settings) throws Exception {
+    private void plan(String topic, List<Assignment> partitions, Map<String, String> settings, boolean named)
+            throws Exception {
         int minInsync = lowers(partitions) ? minInsyncReplicas(topic, settings) : 1;
+        List<List<Integer>> replicas =
+                partitions.stream().map(Assignment::replicas).toList();
         try {
-            plan.changes(topic, partitions.stream().map(Assignment::replicas).toList(), minInsync)
+            (named ? plan.choice(topic, replicas, minInsync) : plan.changes(topic, replicas, minInsync))
                     .forEach(change -> changes.put(
                             new TopicPartition(topic, change.partition()),
                             Optional.of(new NewPartitionReassignment(change.replicas()))));
@@ -110,9 +114,16 @@ final class ReplicaChange {
 
     private int minInsyncReplicas(String topic, Map<String, String> settings) throws Exception {
         String key = TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
-        String value = settings.containsKey(key)
-                ? settings.get(key)
-                : Configs.ofTopic(connection, admin, topic).describe(true).get(key);
+        String value = settings.get(key);
+        if (value == null) {
+            ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+            ConfigEntry entry = connection
+                    .await(admin.describeConfigs(List.of(resource)).all())
+                    .get(resource)
+                    .get(key);
+            // The default goes down with the replicas.
+            value = entry.isDefault() ? "1" : entry.value();
+        }
         try {
             return Integer.parseInt(value.strip());
         } catch (NumberFormatException notANumber) {

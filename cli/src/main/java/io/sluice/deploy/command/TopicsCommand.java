@@ -85,7 +85,7 @@ public final class TopicsCommand {
             @Option(
                             names = {"-r", "--replicas"},
                             paramLabel = "N",
-                            description = "Number of replicas (default: the broker's default.replication.factor).")
+                            description = "Number of replicas (default: three, or one on each node).")
                     Optional<Short> replicas,
             @Option(
                             names = {"-c", "--config"},

@@ -55,10 +55,6 @@ public record ClusterPlan(List<HostName> hosts) {
             lines.add("sluice.cluster.seeds=" + ofFirst(size(), seed -> address(seed, CLUSTER_PORT)));
             lines.add("sluice.cluster.voters=" + ofFirst(size() >= VOTERS ? VOTERS : 1, String::valueOf));
         }
-        if (size() >= VOTERS) {
-            lines.add("default.replication.factor=3");
-            lines.add("min.insync.replicas=2");
-        }
         return lines;
     }
 

@@ -96,7 +96,7 @@ class SharedRacksIT {
         awaitReplicas(4, 3);
         await().untilAsserted(() -> assertThat(cli.run("", "kubernetes", "check", "--nodes=2", "--voters=1")
                         .err())
-                .contains("no drain can finish while topics have more than 2 replicas", "orders)"));
+                .contains("topics have more than 2 replicas", "orders)"));
         assertThat(cli.run("", "topics", "configure", "orders", "-r", "1").err())
                 .contains("min.insync.replicas is 2");
         assertThat(patch("/orders", "{'replicas': 1}")).contains("min.insync.replicas is 2");

@@ -279,8 +279,10 @@ public final class BrokerSettings {
         return intValue("num.partitions");
     }
 
+    /** -1 if it is not set: new topics then follow the cluster. */
     public short defaultReplicationFactor() {
-        return (short) intValue("default.replication.factor");
+        String key = "default.replication.factor";
+        return (short) (values.containsKey(key) ? intValue(key) : -1);
     }
 
     public boolean autoCreateTopics() {

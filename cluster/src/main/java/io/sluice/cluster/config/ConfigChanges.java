@@ -3,6 +3,7 @@ package io.sluice.cluster.config;
 
 import io.sluice.cluster.metadata.Controller.ConfigOp;
 import io.sluice.cluster.metadata.Controller.Operation;
+import io.sluice.cluster.metadata.DefaultReplicas;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.TierImage;
@@ -31,6 +32,7 @@ public final class ConfigChanges {
 
     private final short level;
     private final int brokers;
+    private final int defaultReplicas;
 
     /** Knows only what the broker was started with; see {@link #in}. */
     public ConfigChanges(BrokerSettings settings) {
@@ -38,14 +40,17 @@ public final class ConfigChanges {
                 settings,
                 List.of(new ConfigLayer(ConfigSource.STATIC_BROKER, settings.values())),
                 MetadataLevels.KNOWN.max(),
+                1,
                 1);
     }
 
-    private ConfigChanges(BrokerSettings settings, List<ConfigLayer> broker, short level, int brokers) {
+    private ConfigChanges(
+            BrokerSettings settings, List<ConfigLayer> broker, short level, int brokers, int defaultReplicas) {
         this.settings = settings;
         this.broker = broker;
         this.level = level;
         this.brokers = brokers;
+        this.defaultReplicas = defaultReplicas;
     }
 
     /** The same rules with the broker settings that are in force in an image, including those that were changed at runtime. */
@@ -54,7 +59,8 @@ public final class ConfigChanges {
                 settings,
                 new ConfigResolver(settings).brokerLayers(image),
                 MetadataLevels.of(image),
-                image.brokers().size());
+                image.brokers().size(),
+                DefaultReplicas.count(image));
     }
 
     /**
@@ -116,7 +122,7 @@ public final class ConfigChanges {
         List<ConfigLayer> defaults = broker.stream()
                 .filter(layer -> layer.source() != ConfigSource.DYNAMIC_BROKER)
                 .toList();
-        return new ConfigChanges(settings, defaults, level, brokers)
+        return new ConfigChanges(settings, defaults, level, brokers, defaultReplicas)
                 .apply(ConfigCatalog.BROKER, current, replaceAll, ops);
     }
 
@@ -178,7 +184,13 @@ public final class ConfigChanges {
                 && !key.sensitive()
                 && op.value() != null
                 && ConfigCatalog.BROKER.find(key.name()).isPresent()
-                && op.value().equals(settings.string(inForceFor(key.name())));
+                && op.value().equals(described(key.name()));
+    }
+
+    private String described(String name) {
+        return name.equals("default.replication.factor") && settings.defaultReplicationFactor() == -1
+                ? Integer.toString(defaultReplicas)
+                : settings.string(inForceFor(name));
     }
 
     /** A listener that does not set a key has the general value. */

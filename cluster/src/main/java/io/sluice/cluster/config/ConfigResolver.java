@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.config;
 
+import io.sluice.actors.replication.ReplicaSet;
+import io.sluice.cluster.metadata.DefaultReplicas;
 import io.sluice.cluster.metadata.MetadataImage;
 import java.util.List;
 import java.util.Map;
@@ -24,19 +26,23 @@ public final class ConfigResolver {
      * Every key of a topic.
      *
      * @param configs what is set for the topic itself
+     * @param replicas of the topic, on which the default of {@code min.insync.replicas} depends
      */
-    public List<ResolvedConfig> topic(MetadataImage image, Map<String, String> configs) {
+    public List<ResolvedConfig> topic(MetadataImage image, Map<String, String> configs, int replicas) {
         ConfigLayer own = new ConfigLayer(ConfigSource.TOPIC, configs);
         List<ConfigLayer> broker = brokerLayers(image);
         return ConfigCatalog.TOPIC.all().stream()
                 .filter(key -> !key.hidden() || configs.containsKey(key.name()))
-                .map(key -> ResolvedConfig.of(key, own, broker))
+                .map(key -> forReplicas(ResolvedConfig.of(key, own, broker), replicas))
                 .toList();
     }
 
     /** Every key of this broker; those for a throttle only once it is set, for tools look for throttles that were left behind. */
     public List<ResolvedConfig> broker(MetadataImage image) {
         List<ConfigLayer> layers = brokerLayers(image);
+        int replicas = settings.defaultReplicationFactor() > 0
+                ? settings.defaultReplicationFactor()
+                : DefaultReplicas.count(image);
         Stream<ConfigKey> overrides = layers.stream()
                 .flatMap(layer -> layer.values().keySet().stream())
                 .filter(name -> name.startsWith(ListenerKey.PREFIX))
@@ -45,8 +51,18 @@ public final class ConfigResolver {
         return Stream.concat(ConfigCatalog.BROKER.all().stream(), overrides)
                 .filter(key -> !key.hidden()
                         || layers.stream().anyMatch(layer -> layer.values().containsKey(key.name())))
-                .map(key -> ResolvedConfig.of(key, null, layers).withoutSecrets())
+                .map(key -> forReplicas(ResolvedConfig.of(key, null, layers), replicas)
+                        .withoutSecrets())
                 .toList();
+    }
+
+    /** Tools create topics with the defaults that they read, so those are the ones in force for so many replicas. */
+    private static ResolvedConfig forReplicas(ResolvedConfig config, int replicas) {
+        return switch (config.key().name()) {
+            case "default.replication.factor" -> config.withDefault(Math.min(replicas, DefaultReplicas.FULL));
+            case "min.insync.replicas" -> config.withDefault(ReplicaSet.defaultMinInsync(replicas));
+            default -> config;
+        };
     }
 
     /** One key of this broker. */

@@ -66,6 +66,15 @@ public record ResolvedConfig(ConfigKey key, String value, ConfigSource source, L
         return new ResolvedConfig(key, value, source, List.copyOf(all));
     }
 
+    /** The same with another default, for a key whose default depends on the cluster or the topic. */
+    ResolvedConfig withDefault(int number) {
+        String text = Integer.toString(number);
+        List<Candidate> all = candidates.stream()
+                .map(one -> one.source() == ConfigSource.DEFAULT ? new Candidate(one.name(), text, one.source()) : one)
+                .toList();
+        return new ResolvedConfig(key, source == ConfigSource.DEFAULT ? text : value, source, all);
+    }
+
     /** The same with null in place of every secret value. */
     ResolvedConfig withoutSecrets() {
         return key.sensitive()

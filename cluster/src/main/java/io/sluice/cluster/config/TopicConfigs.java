@@ -43,11 +43,9 @@ public final class TopicConfigs {
         return new Lookup(resolver.brokerLayers(image), configs).logConfig();
     }
 
-    /** Much cheaper than {@link #effective}, for a look at all topics. */
+    /** The value that is set, or {@link LogConfig#MIN_INSYNC_UNSET}. It is much cheaper than {@link #effective}. */
     public int minInsyncReplicas(MetadataImage image, Map<String, String> configs) {
-        return new Lookup(resolver.brokerLayers(image), configs)
-                .key("min.insync.replicas")
-                .intValue();
+        return new Lookup(resolver.brokerLayers(image), configs).minInsyncReplicas();
     }
 
     private final class Lookup {
@@ -84,8 +82,13 @@ public final class TopicConfigs {
                     key("min.cleanable.dirty.ratio").doubleValue(),
                     forcesEveryWrite ? EVERY_WRITE : key("flush.messages").longValue(),
                     key("flush.ms").longValue(),
-                    key("min.insync.replicas").intValue(),
+                    minInsyncReplicas(),
                     TierConfig.NEVER);
+        }
+
+        int minInsyncReplicas() {
+            ResolvedConfig config = key("min.insync.replicas");
+            return config.source() == ConfigSource.DEFAULT ? LogConfig.MIN_INSYNC_UNSET : config.intValue();
         }
 
         TierConfig tier(int generation) {

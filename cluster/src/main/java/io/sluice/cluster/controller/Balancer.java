@@ -119,6 +119,21 @@ final class Balancer {
         return next;
     }
 
+    /** Takes replicas of a topic off these brokers without a replacement, until its partitions have only so many. */
+    void narrow(int t, int factor, Set<Integer> brokers) {
+        for (int p = 0; p < topics.get(t).size() && hasRoom(); p++) {
+            if (isMovable(t, p)) {
+                List<Integer> next = new ArrayList<>(topics.get(t).get(p));
+                for (Integer broker : brokers) {
+                    if (next.size() > factor) {
+                        next.remove(broker);
+                    }
+                }
+                move(t, p, next);
+            }
+        }
+    }
+
     /** Gives the partitions of a topic more replicas, up to a factor, as far as there are brokers. */
     void widen(int t, int factor) {
         int size = Math.min(factor, targets.size());

@@ -4,6 +4,7 @@ package io.sluice.cluster.controller;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.ConfigRules;
 import io.sluice.cluster.metadata.Controller.ResourceType;
+import io.sluice.cluster.metadata.DefaultReplicas;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage;
@@ -22,9 +23,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Empties brokers that are to be empty, and, while that is wanted, spreads replicas over the racks, and replicas and leaders evenly over the brokers, and gives the brokers' own topics the replicas that they were
- * meant to have: a few partitions at a time, as reassignments like those by
- * hand. Partitions that are being moved already, by whomever, are left alone and counted where they go to.
+ * Empties drained brokers. During a rebalance it also spreads replicas over the racks, and replicas and leaders evenly over
+ * the brokers. Internal topics and those with {@link DefaultReplicas} gain and lose replicas with the number of brokers.
+ *
+ * <p>It moves a few partitions at a time, by reassignments like those by hand.
+ * Partitions that are being moved already, by whomever, are left alone and counted where they go to.
  */
 final class Balancing {
     private Balancing() {}
@@ -49,6 +52,12 @@ final class Balancing {
         boolean complete = true;
         for (TopicInfo topic : topics) {
             complete &= add(balancer, topic, request.live());
+        }
+        int staying = image.brokerIds().size() - draining.size();
+        for (int t = 0; t < topics.size() && !draining.isEmpty(); t++) {
+            if (wantedReplicas(image, topics.get(t), rules) > 0) {
+                balancer.narrow(t, Math.max(1, staying), draining);
+            }
         }
         balancer.empty(draining);
         if (rebalances) {
@@ -98,7 +107,7 @@ final class Balancing {
     }
 
     /**
-     * Internal topics were created with as many replicas as there were brokers. They get the rest as brokers join.
+     * Topics that were created while there were too few brokers get the rest of their replicas as brokers join.
      *
      * @return false if a replica has to wait for a broker that is away, whose return starts no rebalance
      */
@@ -107,7 +116,7 @@ final class Balancing {
         boolean complete = true;
         int index = 0;
         for (TopicInfo topic : image.topics().values()) {
-            int factor = Math.min(brokers, leastReplicas(image, topic, rules));
+            int factor = Math.min(brokers, wantedReplicas(image, topic, rules));
             balancer.widen(index++, factor);
             complete &= factor <= present
                     || topic.partitions().stream()
@@ -116,8 +125,13 @@ final class Balancing {
         return complete;
     }
 
+    /** The replicas that the cluster gives a topic where there are enough brokers, or 0 if somebody has chosen them. */
+    private static int wantedReplicas(ClusterImage image, TopicInfo topic, ConfigRules rules) {
+        return Math.max(DefaultReplicas.appliesTo(topic) ? DefaultReplicas.FULL : 0, ofInternal(image, topic, rules));
+    }
+
     /** A query needs its state as much as its offsets, so both follow the same setting. */
-    private static int leastReplicas(ClusterImage image, TopicInfo topic, ConfigRules rules) {
+    private static int ofInternal(ClusterImage image, TopicInfo topic, ConfigRules rules) {
         InternalTopics internal = rules.internalTopics();
         if (EngineResources.isLastingQueryTopic(topic.name(), image)) {
             return rules.replicationFactor(InternalTopic.CONSUMER_OFFSETS);
@@ -127,7 +141,7 @@ final class Balancing {
         return internal.named(topic.name())
                 .or(() -> InternalTopics.ofEngine(topic))
                 .map(rules::replicationFactor)
-                .orElse(1);
+                .orElse(0);
     }
 
     /** Begins to spread replicas and leaders evenly, or ends it. */

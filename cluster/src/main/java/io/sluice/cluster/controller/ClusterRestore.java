@@ -4,6 +4,7 @@ package io.sluice.cluster.controller;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.ConfigRules;
 import io.sluice.cluster.metadata.Controller;
+import io.sluice.cluster.metadata.DefaultReplicas;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage;
@@ -81,7 +82,10 @@ final class ClusterRestore {
                                 rules.internalTopics().unreserved().get(topic.name()))
                         .filter(one -> one.isOwnedWith(topic.configs())))
                 .map(rules::replicationFactor)
-                .orElse(topic.partitions().get(0).replicas().size());
+                .orElse(
+                        DefaultReplicas.appliesTo(saved)
+                                ? DefaultReplicas.FULL
+                                : topic.partitions().get(0).replicas().size());
         List<MetadataImage.PartitionInfo> partitions = Placement.spread(
                 image,
                 groups,

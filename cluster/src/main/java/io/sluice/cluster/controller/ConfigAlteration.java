@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.controller;
 
+import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.ConfigRules;
 import io.sluice.cluster.metadata.Controller.ConfigChange;
 import io.sluice.cluster.metadata.Controller.ConfigOp;
 import io.sluice.cluster.metadata.Controller.ConfigResult;
 import io.sluice.cluster.metadata.Controller.ResourceType;
+import io.sluice.cluster.metadata.DefaultReplicas;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataLevels;
@@ -32,7 +34,7 @@ final class ConfigAlteration {
         this.rules = rules;
     }
 
-    Decision<List<ConfigResult>> decide(MetadataImage image, ControllerRequest.AlterConfigs request) {
+    Decision<List<ConfigResult>> decide(ClusterImage image, ControllerRequest.AlterConfigs request) {
         Map<Resource, Integer> times = new HashMap<>();
         request.changes().forEach(change -> times.merge(new Resource(change.type(), change.name()), 1, Integer::sum));
         List<MetadataRecord> records = new ArrayList<>();
@@ -48,6 +50,11 @@ final class ConfigAlteration {
             } catch (Refusal refusal) {
                 results.add(new ConfigResult(change.type(), change.name(), refusal.error(), refusal.getMessage()));
             }
+        }
+        ClusterImage after = image.with(records, image.offset());
+        if (!after.draining().containsAll(image.draining())) {
+            // The drain may have cost topics a replica, which only a rebalance gives back.
+            records.add(Balancing.wanted(after, true));
         }
         return new Decision<>(request.validateOnly() ? List.of() : records, results);
     }
@@ -74,6 +81,10 @@ final class ConfigAlteration {
             throw new Refusal(outcome.error(), outcome.message());
         }
         Map<String, String> configs = withOwnership(change, current, outcome.configs());
+        if (change.type() == ResourceType.TOPIC
+                && DefaultReplicas.appliesTo(image.topic(change.name()).orElseThrow())) {
+            configs = DefaultReplicas.marked(configs);
+        }
         if (change.type() == ResourceType.BROKER && isTrue(configs) && !isTrue(current)) {
             checkDrain(image, name);
         }

@@ -83,7 +83,7 @@ public final class ControllerCore {
         } else if (request instanceof ControllerRequest.RegisterBroker register) {
             return register(image, register);
         } else if (request instanceof ControllerRequest.AlterReassignments alter) {
-            return reassign(image, alter);
+            return reassign(image, alter, live);
         } else if (request instanceof ControllerRequest.ReportReplicas report) {
             return Reassignments.decide(image, report);
         } else if (request instanceof ControllerRequest.ReduceSets reduce) {
@@ -114,8 +114,8 @@ public final class ControllerCore {
         }
     }
 
-    private Decision<?> reassign(ClusterImage image, ControllerRequest.AlterReassignments request) {
-        Decision<?> decision = Reassignments.decide(image, request);
+    private Decision<?> reassign(ClusterImage image, ControllerRequest.AlterReassignments request, Set<Integer> live) {
+        Decision<?> decision = Reassignments.decide(image, request, live);
         try {
             limits.checkReassigned(image, image.with(decision.records(), image.offset()));
             return decision;

@@ -57,11 +57,9 @@ final class Placement {
         return List.copyOf(lists);
     }
 
-    /** Brokers that partitions may be put on: those that are registered, and the founding ones, which are about to be. */
+    /** The brokers that partitions may be put on, as a set that the caller may change. */
     static Set<Integer> brokers(MetadataImage image) {
-        Set<Integer> brokers = new TreeSet<>(image.brokers().keySet());
-        image.placementGroups().forEach(brokers::addAll);
-        return brokers;
+        return new TreeSet<>(image.brokerIds());
     }
 
     /**

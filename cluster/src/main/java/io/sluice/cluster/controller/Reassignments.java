@@ -4,6 +4,7 @@ package io.sluice.cluster.controller;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.Controller.PartitionResult;
 import io.sluice.cluster.metadata.Controller.ReassignmentChange;
+import io.sluice.cluster.metadata.DefaultReplicas;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.Reassignment;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -45,13 +47,15 @@ final class Reassignments {
         this.groups = new Groups(image);
     }
 
-    static Decision<List<PartitionResult>> decide(ClusterImage image, ControllerRequest.AlterReassignments request) {
+    static Decision<List<PartitionResult>> decide(
+            ClusterImage image, ControllerRequest.AlterReassignments request, Set<Integer> live) {
         record Place(String topic, int partition) {}
         Map<Place, Integer> times = new HashMap<>();
         request.changes()
                 .forEach(change -> times.merge(new Place(change.topic(), change.partition()), 1, Integer::sum));
         Reassignments reassignments = new Reassignments(image);
         List<PartitionResult> results = new ArrayList<>();
+        Map<UUID, TopicInfo> chosen = new LinkedHashMap<>();
         for (ReassignmentChange change : request.changes()) {
             ErrorCode error = ErrorCode.NONE;
             String message = null;
@@ -60,13 +64,30 @@ final class Reassignments {
                     throw new Refusal(ErrorCode.INVALID_REQUEST, "The partition is in the request more than once.");
                 }
                 reassignments.alter(change, request.factorMayChange());
+                TopicInfo topic = image.topic(change.topic()).orElseThrow();
+                if (DefaultReplicas.appliesTo(topic) && isChoice(topic, change, live)) {
+                    chosen.put(topic.id(), topic);
+                }
             } catch (Refusal refusal) {
                 error = refusal.error();
                 message = refusal.getMessage();
             }
             results.add(new PartitionResult(change.topic(), change.partition(), error, message));
         }
-        return new Decision<>(reassignments.records(), results);
+        List<MetadataRecord> records = reassignments.records();
+        chosen.values().forEach(topic -> records.add(DefaultReplicas.chosen(topic)));
+        return new Decision<>(records, results);
+    }
+
+    /** Whoever cancels a move, or only takes replicas off lost brokers, says nothing about how many the topic should have. */
+    private static boolean isChoice(TopicInfo topic, ReassignmentChange change, Set<Integer> live) {
+        if (change.replicas() == null) {
+            return false;
+        }
+        List<Integer> removed = topic.partitions().get(change.partition()).target().stream()
+                .filter(broker -> !change.replicas().contains(broker))
+                .toList();
+        return removed.isEmpty() || removed.stream().anyMatch(live::contains);
     }
 
     static Decision<ErrorCode> decide(ClusterImage image, ControllerRequest.ReportReplicas request) {

@@ -5,6 +5,7 @@ import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.ConfigRules;
 import io.sluice.cluster.metadata.Controller.NewTopic;
 import io.sluice.cluster.metadata.Controller.TopicResult;
+import io.sluice.cluster.metadata.DefaultReplicas;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
@@ -197,7 +198,16 @@ final class TopicCreation {
                         0,
                         topic.assignments(),
                         topic.assignments().get(0).size());
-        return new MetadataRecord.TopicCreated(id, topic.name(), internal, partitions, configs);
+        return new MetadataRecord.TopicCreated(
+                id, topic.name(), internal, partitions, follows(topic) ? DefaultReplicas.marked(configs) : configs);
+    }
+
+    private boolean follows(NewTopic topic) {
+        return topic.assignments().isEmpty() && chosenReplicas(topic) == -1;
+    }
+
+    private int chosenReplicas(NewTopic topic) {
+        return topic.replicationFactor() == -1 ? rules.defaultReplicationFactor() : topic.replicationFactor();
     }
 
     private static void checkName(ClusterImage image, Map<String, String> takenKeys, String name) throws Refusal {
@@ -218,7 +228,7 @@ final class TopicCreation {
     private List<PartitionInfo> spread(
             ClusterImage image, Groups groups, NewTopic topic, int startGroup, int partitions, Set<Integer> live)
             throws Refusal {
-        int replicas = topic.replicationFactor() == -1 ? rules.defaultReplicationFactor() : topic.replicationFactor();
+        int replicas = follows(topic) ? DefaultReplicas.count(image) : chosenReplicas(topic);
         if (replicas <= 0) {
             throw new Refusal(
                     ErrorCode.INVALID_REPLICATION_FACTOR,

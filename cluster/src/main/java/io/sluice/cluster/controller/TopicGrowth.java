@@ -4,6 +4,7 @@ package io.sluice.cluster.controller;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.Controller.NewPartitions;
 import io.sluice.cluster.metadata.Controller.TopicResult;
+import io.sluice.cluster.metadata.DefaultReplicas;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataRecord;
@@ -42,6 +43,9 @@ final class TopicGrowth {
                 List<PartitionInfo> added = grow(image, groups, topic, wanted, room, live);
                 room.take(added);
                 records.add(new MetadataRecord.PartitionsAdded(topic.id(), added));
+                if (DefaultReplicas.appliesTo(topic) && !wanted.assignments().isEmpty()) {
+                    records.add(DefaultReplicas.chosen(topic));
+                }
                 List<PartitionInfo> all = new ArrayList<>(topic.partitions());
                 all.addAll(added);
                 results.add(TopicResults.success(topic.name(), topic.id(), all, topic.configs()));
@@ -76,7 +80,8 @@ final class TopicGrowth {
                         : like.reassignment().to())
                 .size();
         if (wanted.assignments().isEmpty()) {
-            return Placement.spread(image, groups, live, startGroup, current, wanted.count(), replicas);
+            int factor = DefaultReplicas.appliesTo(topic) ? DefaultReplicas.count(image) : replicas;
+            return Placement.spread(image, groups, live, startGroup, current, wanted.count(), factor);
         }
         if (wanted.assignments().size() != wanted.count() - current) {
             throw new Refusal(

@@ -42,7 +42,7 @@ public interface ConfigRules {
     /** {@code num.partitions}. */
     int defaultPartitions();
 
-    /** {@code default.replication.factor}. */
+    /** {@code default.replication.factor}, or -1 if it is not set and {@link DefaultReplicas} applies. */
     int defaultReplicationFactor();
 
     InternalTopics internalTopics();

@@ -153,7 +153,7 @@ public interface Controller {
      * A topic to make.
      *
      * @param partitions -1 for {@code num.partitions}
-     * @param replicationFactor -1 for {@code default.replication.factor}
+     * @param replicationFactor -1 for {@code default.replication.factor}, or else {@link DefaultReplicas}
      * @param assignments broker ids of each partition, or empty to let the controller choose
      */
     record NewTopic(

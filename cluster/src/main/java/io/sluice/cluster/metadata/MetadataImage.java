@@ -65,6 +65,13 @@ public interface MetadataImage {
     /** The ordered broker list of each placement group (D3). */
     List<List<Integer>> placementGroups();
 
+    /** Brokers that partitions may be put on: those that are registered, and the founding ones, which are about to be. */
+    default Set<Integer> brokerIds() {
+        Set<Integer> ids = new TreeSet<>(brokers().keySet());
+        placementGroups().forEach(ids::addAll);
+        return ids;
+    }
+
     /** Brokers that are to be empty ({@link #DRAIN}): nothing new is put on them. */
     default Set<Integer> draining() {
         return brokers().keySet().stream()
@@ -113,7 +120,12 @@ public interface MetadataImage {
      * @param configs only what was set for the topic
      */
     record TopicInfo(
-            UUID id, String name, boolean internal, List<PartitionInfo> partitions, Map<String, String> configs) {}
+            UUID id, String name, boolean internal, List<PartitionInfo> partitions, Map<String, String> configs) {
+        /** The replicas of the partition that has fewest. Missing ones count, and new ones once they have a vote. */
+        public int assignedReplicas() {
+            return partitions.stream().mapToInt(PartitionInfo::assigned).min().orElse(0);
+        }
+    }
 
     /**
      * A partition's place. Its replica set changes by one replica at a time (docs/internals/replication.md): while {@code reassignment} is there, the
@@ -166,10 +178,14 @@ public interface MetadataImage {
 
         /** Those who elect and commit. */
         public ReplicaSet set() {
-            int assigned = reassignment == null
+            return new ReplicaSet(version, replicas, assigned(), nonVoters());
+        }
+
+        private int assigned() {
+            int wanted = reassignment == null
                     ? 0
                     : Math.min(reassignment.from().size(), reassignment.to().size());
-            return new ReplicaSet(version, replicas, Math.max(replicas.size(), assigned), nonVoters());
+            return Math.max(replicas.size(), wanted);
         }
 
         /** Its replicas as people know them, the preferred leader first: with those that are missing. While it moves, those with a vote. */

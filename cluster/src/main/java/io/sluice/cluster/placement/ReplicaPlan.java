@@ -2,13 +2,16 @@
 package io.sluice.cluster.placement;
 
 import io.sluice.cluster.metadata.Controller.ReassignmentChange;
+import io.sluice.cluster.metadata.DefaultReplicas;
 import io.sluice.cluster.metadata.Racks;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -74,6 +77,22 @@ public final class ReplicaPlan {
             }
         }
         return changes;
+    }
+
+    /**
+     * The same for a topic that the user has named. If it has the replicas already, one partition is reassigned to where it
+     * is, which keeps the topic from gaining more when nodes join.
+     */
+    public List<ReassignmentChange> choice(String topic, List<List<Integer>> partitions, int minInsyncReplicas)
+            throws RefusedException {
+        List<ReassignmentChange> changes = changes(topic, partitions, minInsyncReplicas);
+        return !changes.isEmpty() || count >= DefaultReplicas.FULL
+                ? changes
+                : IntStream.range(0, partitions.size())
+                        .filter(partition -> Collections.disjoint(partitions.get(partition), draining))
+                        .limit(1)
+                        .mapToObj(partition -> new ReassignmentChange(topic, partition, partitions.get(partition)))
+                        .toList();
     }
 
     private void check(String topic, int partition, List<Integer> replicas, int minInsyncReplicas)

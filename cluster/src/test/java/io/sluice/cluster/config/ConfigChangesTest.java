@@ -216,7 +216,7 @@ class ConfigChangesTest {
     @Test
     void writingBackEverythingThatWasReadIsAccepted() {
         ConfigResolver resolver = new ConfigResolver(BrokerSettings.defaults());
-        List<ConfigOp> all = resolver.topic(FakeImage.EMPTY, Map.of("retention.ms", "5")).stream()
+        List<ConfigOp> all = resolver.topic(FakeImage.EMPTY, Map.of("retention.ms", "5"), 1).stream()
                 .map(config -> set(config.key().name(), config.value()))
                 .toList();
 

@@ -22,7 +22,7 @@ class ConfigResolverTest {
         ConfigResolver resolver = new ConfigResolver(BrokerSettings.parse(Map.of("log.retention.hours", "1")));
         FakeImage image = new FakeImage(Map.of("log.retention.ms", "3"), Map.of("log.retention.ms", "2"));
 
-        ResolvedConfig retention = find(resolver.topic(image, Map.of("retention.ms", "4")), "retention.ms");
+        ResolvedConfig retention = find(resolver.topic(image, Map.of("retention.ms", "4"), 3), "retention.ms");
 
         assertThat(retention.value()).isEqualTo("4");
         assertThat(retention.source()).isEqualTo(ConfigSource.TOPIC);
@@ -39,7 +39,7 @@ class ConfigResolverTest {
     void aValueInHoursIsToldInTheKeysOwnUnit() {
         ConfigResolver resolver = new ConfigResolver(BrokerSettings.parse(Map.of("log.retention.hours", "1")));
 
-        ResolvedConfig retention = find(resolver.topic(FakeImage.EMPTY, Map.of()), "retention.ms");
+        ResolvedConfig retention = find(resolver.topic(FakeImage.EMPTY, Map.of(), 3), "retention.ms");
 
         assertThat(retention.value()).isEqualTo("3600000");
         assertThat(retention.source()).isEqualTo(ConfigSource.STATIC_BROKER);
@@ -49,7 +49,7 @@ class ConfigResolverTest {
     void everyTopicKeyIsAnsweredAndHiddenOnesAreNot() {
         ConfigResolver resolver = new ConfigResolver(BrokerSettings.defaults());
 
-        assertThat(resolver.topic(FakeImage.EMPTY, Map.of()))
+        assertThat(resolver.topic(FakeImage.EMPTY, Map.of(), 3))
                 .hasSize(33)
                 .allSatisfy(config ->
                         assertThat(config.value()).as(config.key().name()).isNotNull())

@@ -69,7 +69,7 @@ class ManifestsTest {
         assertThat(release.settings())
                 .containsEntry("log.segment.bytes", "1073741824")
                 .containsEntry("num.partitions", "6")
-                .containsEntry("default.replication.factor", "3")
+                .doesNotContainKey("default.replication.factor")
                 .containsEntry("min.insync.replicas", "1")
                 .containsEntry("auto.create.topics.enable", "false")
                 .containsEntry("sluice.cluster.voters", "0,1,2,3,4")

@@ -8,6 +8,7 @@ import io.sluice.cluster.Node;
 import io.sluice.cluster.config.ConfigResolver;
 import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.leadership.ReportedReplicas;
+import io.sluice.cluster.metadata.DefaultReplicas;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
@@ -70,7 +71,9 @@ final class TopicDescriptions {
                         .toList());
         Resource resource = Resource.topic(topic.name());
         if (caller.may(Operation.DESCRIBE_CONFIGS, resource)) {
-            description.put("configs", allConfigs ? configs(image, topic) : new TreeMap<>(topic.configs()));
+            description.put(
+                    "configs",
+                    allConfigs ? configs(image, topic) : new TreeMap<>(DefaultReplicas.unmarked(topic.configs())));
         }
         caller.addOperations(resource, description);
         return description;
@@ -134,7 +137,7 @@ final class TopicDescriptions {
     }
 
     private List<Map<String, Object>> configs(MetadataImage image, TopicInfo topic) {
-        return resolver.topic(image, topic.configs()).stream()
+        return resolver.topic(image, topic.configs(), topic.assignedReplicas()).stream()
                 .map(ConfigJson::of)
                 .toList();
     }

@@ -106,7 +106,7 @@ final class TopicRules {
             MetadataImage image, Set<Integer> live, TopicInfo topic, int replicas, List<ConfigOp> ops) {
         Map<String, String> changed =
                 configs.in(image).topic(topic.configs(), false, ops).configs();
-        return moves(plan(image, live, replicas), topic, topicConfigs.minInsyncReplicas(image, changed));
+        return moves(plan(image, live, replicas), topic, topicConfigs.minInsyncReplicas(image, changed), true);
     }
 
     /** One plan serves all topics, so that their followers differ. Internal topics never lose replicas this way. */
@@ -118,7 +118,7 @@ final class TopicRules {
             boolean lowers =
                     topic.partitions().stream().anyMatch(one -> one.target().size() > replicas);
             if (visible.test(topic.name()) && !(lowers && InternalTopics.isShownAsInternal(topic.name()))) {
-                all.addAll(moves(plan, topic, topicConfigs.minInsyncReplicas(image, topic.configs())));
+                all.addAll(moves(plan, topic, topicConfigs.minInsyncReplicas(image, topic.configs()), false));
             }
         }
         return all;
@@ -130,11 +130,13 @@ final class TopicRules {
         return new ReplicaPlan(replicas, running, image.draining(), Racks.of(image));
     }
 
-    private static List<ReassignmentChange> moves(ReplicaPlan plan, TopicInfo topic, int minInsync) {
+    private static List<ReassignmentChange> moves(ReplicaPlan plan, TopicInfo topic, int minInsync, boolean named) {
         List<List<Integer>> partitions =
                 topic.partitions().stream().map(PartitionInfo::target).toList();
         try {
-            return plan.changes(topic.name(), partitions, minInsync);
+            return named
+                    ? plan.choice(topic.name(), partitions, minInsync)
+                    : plan.changes(topic.name(), partitions, minInsync);
         } catch (ReplicaPlan.RefusedException refused) {
             throw Problem.of(ProblemKind.BAD_TOPIC, "The topic " + refused.getMessage())
                     .asException();

@@ -195,7 +195,7 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
                 .setTopicId(TopicIds.of(result.id()))
                 .setNumPartitions(result.partitions())
                 .setReplicationFactor(result.replicationFactor());
-        resolver.topic(node.metadata(), result.configs())
+        resolver.topic(node.metadata(), result.configs(), result.replicationFactor())
                 .forEach(config -> topic.configs().add(ConfigEntries.ofNewTopic(config)));
         return topic;
     }

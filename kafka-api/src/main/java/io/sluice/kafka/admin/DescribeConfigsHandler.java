@@ -93,7 +93,10 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
         Optional<TopicInfo> topic = image.topic(name);
         return topic.isEmpty()
                 ? refused(resource, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "Topic " + name + " does not exist")
-                : told(resource, request, resolver.topic(image, topic.get().configs()));
+                : told(
+                        resource,
+                        request,
+                        resolver.topic(image, topic.get().configs(), topic.get().assignedReplicas()));
     }
 
     private DescribeConfigsResult broker(

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.command.mirror;
 
+import io.sluice.cluster.metadata.DefaultReplicas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,10 +46,10 @@ record TopicSettings(Topic source, Topic copy) {
     /** A user may raise these for a record that the copy refuses. */
     private static final Set<String> LIMITS = Set.of("max.message.bytes", AFTER_MAX);
 
-    /** The replicas of a new copy: as many as the source has, if there are enough nodes. -1 is the broker's default. */
+    /** The replicas of a new copy: as many as the source has, if there are enough nodes. With -1, it gains replicas as nodes join. */
     static int replicas(int ofSource, int nodes) {
         int replicas = Math.min(ofSource, nodes);
-        return replicas > 1 ? replicas : -1;
+        return replicas > 1 && replicas >= Math.min(ofSource, DefaultReplicas.FULL) ? replicas : -1;
     }
 
     /** With {@code sluice.tier.default}, a copy that is not compacted from the start would be tiered, and refuse compaction later. */
@@ -109,7 +110,9 @@ record TopicSettings(Topic source, Topic copy) {
                 return;
             }
             if (key.equals(MIN_ISR)) {
-                lines.add(key + "=" + value + " (the copy has too few replicas)");
+                if (!leavesMinIsrToCopy()) {
+                    lines.add(key + "=" + value + " (the copy has too few replicas)");
+                }
             } else if (wanted.containsKey(key)) {
                 lines.add(key + "=" + value + " (the copy has " + wanted.get(key) + ")");
             } else if (isChosen && key.matches(VALIDATION)) {
@@ -135,6 +138,9 @@ record TopicSettings(Topic source, Topic copy) {
                         || key.matches(VALIDATION)
                         || key.matches(TIERING)
                         || UNSUPPORTED.matcher(key).matches());
+        if (leavesMinIsrToCopy()) {
+            wanted.remove(MIN_ISR);
+        }
         wanted.computeIfPresent(MIN_ISR, (key, value) -> Integer.parseInt(value) <= copy.replicas() ? value : null);
         wanted.computeIfPresent(
                 "segment.bytes", (key, value) -> Long.toString(Math.max(SEGMENT_BYTES_MIN, Long.parseLong(value))));
@@ -148,6 +154,13 @@ record TopicSettings(Topic source, Topic copy) {
             }
         }
         return wanted;
+    }
+
+    /** Kafka's default of 1 must not replace the safer one of the copy. Its brokers may report that 1 as their setting. */
+    private boolean leavesMinIsrToCopy() {
+        return source.defaults().contains(MIN_ISR)
+                || (!source.own().contains(MIN_ISR)
+                        && "1".equals(source.settings().get(MIN_ISR)));
     }
 
     private boolean has(Map.Entry<String, String> setting) {

@@ -52,6 +52,16 @@ class TopicSettingsTest {
                 .containsEntry("message.timestamp.type", "CreateTime");
     }
 
+    @ParameterizedTest
+    @CsvSource({"retention.ms=604800000,", "broker min.insync.replicas=1,", "min.insync.replicas=1,1"})
+    void aSingleInsyncReplicaIsCopiedOnlyIfTheTopicItselfSetsIt(String ofSource, String copied) {
+        var settings =
+                new TopicSettings(Topics.orders(1, 3, ofSource), Topics.orders(1, 3, "broker min.insync.replicas=2"));
+
+        assertThat(settings.whileCopying().get("min.insync.replicas")).isEqualTo(copied);
+        assertThat(settings.notCopied()).isEmpty();
+    }
+
     @Test
     void minInsyncReplicasIsCopiedIfTheReplicasAllowIt() {
         Topic source = Topics.orders(1, 3, "broker min.insync.replicas=2");
@@ -136,7 +146,7 @@ class TopicSettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3,5,3", "3,2,2", "3,1,-1", "1,3,-1"})
+    @CsvSource({"3,5,3", "5,4,4", "2,3,2", "3,2,-1", "3,1,-1", "1,3,-1"})
     void aCopyHasTheReplicasOfItsSourceAsFarAsThereAreNodes(int ofSource, int nodes, int replicas) {
         assertThat(TopicSettings.replicas(ofSource, nodes)).isEqualTo(replicas);
     }

@@ -25,7 +25,6 @@ public final class NodeRoutes {
     public static final String SETTING = "sluice.mqtt.routes";
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeRoutes.class);
-    private static final int REPLICAS_MAX = 3;
     private static final int CREATE_TIMEOUT_MS = 10_000;
 
     private record Parsed(MetadataImage image, String text, Routes routes) {}
@@ -121,10 +120,7 @@ public final class NodeRoutes {
 
     /** One partition keeps the order across MQTT topics. Whoever needs more creates the topic beforehand. */
     private NewTopic newTopic(String name) {
-        MetadataImage image = node.metadata();
-        int brokers = image.brokers().size() - image.draining().size();
-        short replicas = (short) Math.max(1, Math.min(REPLICAS_MAX, brokers));
-        return new NewTopic(name, 1, replicas, List.of(), Map.of());
+        return new NewTopic(name, 1, node.settings().defaultReplicationFactor(), List.of(), Map.of());
     }
 
     private static ProduceException failure(TopicResult result) {

@@ -83,7 +83,7 @@ class MissingReplicasIT {
     @Tag("soak")
     void ofThreeReplicasTheLastOneGoesOn() throws Exception {
         // Given: 4 and 5 have no vote on the metadata
-        TestCluster cluster = clusters.start(5, builder -> {});
+        TestCluster cluster = clusters.start(5, builder -> builder.set("min.insync.replicas", 1));
         try (Workload workload = Workload.start(new Workload.Options(cluster.bootstrap(), TOPIC, 5, 3, 1, 2))) {
             workload.awaitWrittenAndRead(WITHIN);
             workload.awaitCommits(WITHIN);

@@ -134,6 +134,11 @@ public final class Client {
                 topic.topicId().getMostSignificantBits(), topic.topicId().getLeastSignificantBits());
     }
 
+    /** The replicas of a topic that is derived from this one. Up to three are left to the cluster (-1), so that it gains them as nodes join. */
+    public static short replicasLike(TopicDescription topic) {
+        return replicas(topic) > 3 ? replicas(topic) : -1;
+    }
+
     public static short replicas(TopicDescription topic) {
         return (short) topic.partitions().get(0).replicas().size();
     }

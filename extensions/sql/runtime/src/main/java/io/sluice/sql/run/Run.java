@@ -131,7 +131,7 @@ public final class Run {
         // This may ask another broker than the watch did, which does not know a new topic yet.
         short replicas = resources.clients().as(query.origin().login(), Names.SESSION, client -> client.topic(
                         query.sink().topic())
-                .map(Client::replicas)
+                .map(Client::replicasLike)
                 .orElseThrow(() -> new RequestException(
                         Reason.UNAVAILABLE, "The topic " + query.sink().topic() + " is not ready")));
         started = false;

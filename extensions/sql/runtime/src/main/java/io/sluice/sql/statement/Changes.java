@@ -174,7 +174,7 @@ final class Changes {
         Optional<Short> replicas = Optional.of(topic.replicationFactor())
                 .filter(given -> given > 0)
                 .or(() -> change.started()
-                        .map(query -> Client.replicas(caller.require(
+                        .map(query -> Client.replicasLike(caller.require(
                                 AclOperation.READ, query.plan().sources().get(0).topic()))));
         Map<String, String> settings = new HashMap<>(topic.configs());
         // A row has the time of its source. One from the future would otherwise stop the query for good.

@@ -45,7 +45,7 @@ record DeadLetterTopic(WorkerConfig worker, Map<String, String> settings) {
     /** A task would create it with the cluster's retention, and refused records would expire unseen. */
     void createIfMissing() {
         String replicas =
-                Objects.requireNonNullElse(settings.get("errors.deadletterqueue.topic.replication.factor"), "3");
+                Objects.requireNonNullElse(settings.get("errors.deadletterqueue.topic.replication.factor"), "-1");
         try (Admin admin = Admin.create(client("admin"))) {
             NewTopic topic = new NewTopic(name(), 1, Short.parseShort(replicas.strip()))
                     .configs(Map.of("retention.ms", "-1", "retention.bytes", "-1", "cleanup.policy", "delete"));
