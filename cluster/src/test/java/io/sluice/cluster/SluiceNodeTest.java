@@ -406,14 +406,13 @@ class SluiceNodeTest {
     }
 
     @Test
-    void withLogFlushAlwaysEveryWriteIsOnDiskBeforeItIsAcknowledged() throws Exception {
+    void byDefaultTheJournalHasEveryWriteBeforeItIsAcknowledged() throws Exception {
         // Given
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
-        BrokerSettings settings = BrokerSettings.parse(Map.of("log.flush", "always"));
+        BrokerSettings settings = BrokerSettings.parse(Map.of());
         SluiceNode node = await(NodeStart.start(NodeOptions.of(settings, data).withMetrics(meters)));
         PartitionHandle orders = node.leader(create(node, "orders", 1).id(), 0);
-        double writesBefore = count(meters, "sluice.partition.writes");
-        double forcesBefore = count(meters, "sluice.log.forces");
+        double bytesBefore = count(meters, "sluice.journal.bytes");
 
         // When many wait at once
         List<CompletableFuture<AppendResult>> answers = new ArrayList<>();
@@ -429,10 +428,9 @@ class SluiceNodeTest {
             assertThat(await(answer)).isInstanceOf(AppendResult.Appended.class);
         }
 
-        // Then each gathering write was forced, once
-        double writes = count(meters, "sluice.partition.writes") - writesBefore;
-        assertThat(count(meters, "sluice.log.forces") - forcesBefore).isEqualTo(writes);
-        assertThat(writes).isBetween(1.0, 200.0);
+        // Then
+        assertThat(count(meters, "sluice.journal.bytes") - bytesBefore)
+                .isGreaterThan((double) orders.view().sizeBytes());
         await(node.stop());
     }
 

@@ -24,7 +24,7 @@ import io.sluice.log.batch.Compression;
  * @param minCompactionLagMs {@code min.compaction.lag.ms}
  * @param maxCompactionLagMs {@code max.compaction.lag.ms}
  * @param minCleanableDirtyRatio {@code min.cleanable.dirty.ratio}
- * @param flushMessages {@code flush.messages}
+ * @param flushMessages {@code flush.messages}; 1 for {@code log.flush=always}
  * @param flushMs {@code flush.ms}
  * @param minInsyncReplicas {@code min.insync.replicas}, or {@link #MIN_INSYNC_UNSET}
  */
@@ -53,6 +53,11 @@ public record LogConfig(
 
     /** Stands for {@code min.insync.replicas} where nobody has set it. The number of replicas then decides. */
     public static final int MIN_INSYNC_UNSET = 0;
+
+    /** Whether records count only when they are on disk, as with {@code log.flush=always}. */
+    public boolean forcesEveryWrite() {
+        return flushMessages == 1;
+    }
 
     public LogConfig withTier(TierConfig other) {
         return new LogConfig(

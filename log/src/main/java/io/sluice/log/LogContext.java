@@ -3,6 +3,7 @@ package io.sluice.log;
 
 import io.sluice.log.batch.Decompressors;
 import io.sluice.log.file.LogFiles;
+import io.sluice.log.journal.Journal;
 import io.sluice.log.segment.CheckBuffers;
 import io.sluice.log.segment.OpenSegments;
 import java.time.InstantSource;
@@ -19,6 +20,7 @@ import java.util.concurrent.Executor;
  * @param decompressors memory for decompression, lent
  * @param checkBuffers memory for checking old records, lent
  * @param meters what is counted
+ * @param journal null for logs that force their own segments, and wait for that
  */
 public record LogContext(
         LogFiles files,
@@ -28,7 +30,8 @@ public record LogContext(
         OpenSegments openSegments,
         Decompressors decompressors,
         CheckBuffers checkBuffers,
-        LogMeters meters) {
+        LogMeters meters,
+        Journal journal) {
 
     public static LogContext of(LogFiles files, InstantSource clock, Executor background, LogLimits limits) {
         return new LogContext(
@@ -39,13 +42,27 @@ public record LogContext(
                 new OpenSegments(limits.maxOpenSegments()),
                 new Decompressors(limits.maxDecompressedBytes()),
                 new CheckBuffers(),
-                new LogMeters());
+                new LogMeters(),
+                null);
     }
 
     /** For a log that the node can't work without: see {@link LogFiles#essential}. */
     public LogContext essential() {
         return new LogContext(
-                files.essential(), clock, background, limits, openSegments, decompressors, checkBuffers, meters);
+                files.essential(),
+                clock,
+                background,
+                limits,
+                openSegments,
+                decompressors,
+                checkBuffers,
+                meters,
+                journal);
+    }
+
+    public LogContext with(Journal shared) {
+        return new LogContext(
+                files, clock, background, limits, openSegments, decompressors, checkBuffers, meters, shared);
     }
 
     /** Default limits, and background work done at once: for tests and tools. */

@@ -12,8 +12,14 @@ import org.slf4j.LoggerFactory;
 public final class LogMeters implements ProducerStates.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(LogMeters.class);
 
-    /** Times that a log's writer waited until all was on disk. */
+    /** Times that a log's segments were forced to disk. */
     public final LongAdder forces = new LongAdder();
+
+    public final LongAdder journalForces = new LongAdder();
+    public final LongAdder journalBytes = new LongAdder();
+
+    /** Small appends that found the journal full, and were forced in their segments. */
+    public final LongAdder journalOverflows = new LongAdder();
 
     /** Bytes that compactions have read, in both passes. */
     public final LongAdder compactionBytesRead = new LongAdder();

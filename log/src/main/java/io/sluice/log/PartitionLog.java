@@ -2,6 +2,7 @@
 package io.sluice.log;
 
 import io.sluice.log.append.AppendChecks;
+import io.sluice.log.append.Forcing;
 import io.sluice.log.append.LogWriter;
 import io.sluice.log.append.Preparation;
 import io.sluice.log.backup.PinnedLog;
@@ -11,6 +12,9 @@ import io.sluice.log.batch.RecordValidator;
 import io.sluice.log.compaction.CompactionJob;
 import io.sluice.log.compaction.LogCompaction;
 import io.sluice.log.compaction.Throttle;
+import io.sluice.log.file.DiskFullException;
+import io.sluice.log.journal.JournaledLog;
+import io.sluice.log.journal.Redo;
 import io.sluice.log.producer.ProducerState;
 import io.sluice.log.producer.ProducerStates;
 import io.sluice.log.recovery.Checkpoints;
@@ -48,8 +52,8 @@ import org.slf4j.LoggerFactory;
  * method, means that the state on disk is not known: every later append fails, and the log must be closed and opened again, so
  * that recovery decides what is whole.
  *
- * <p>What is written is in the page cache: it survives the end of the process. It survives a power loss once it is forced: by {@link #force},
- * by {@code flush.messages} and {@code flush.ms}, when a segment is complete, or within {@link #maintain} (the last two in the background).
+ * <p>What is written is in the page cache: it survives the end of the process. It survives a power loss once it is below
+ * {@link Forcing#forcedOffset}.
  */
 public final class PartitionLog implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionLog.class);
@@ -61,14 +65,15 @@ public final class PartitionLog implements AutoCloseable {
     private final LogCompaction compaction;
     private final LogWriter writer;
     private final LogRepair repair;
-    private final boolean mayHaveLostEnd;
 
     private final TieredLog tier;
     private LogConfig config;
+    private boolean mayHaveLostEnd;
     private long logStartOffset;
     private long highWatermark;
 
-    private PartitionLog(LogContext context, Path path, LogConfig config, Recovered recovered) throws IOException {
+    private PartitionLog(LogContext context, Path path, LogConfig config, Recovered recovered, JournaledLog journal)
+            throws IOException {
         this.context = context;
         this.folder = new LogFolder(context.files(), path);
         this.config = config;
@@ -77,7 +82,7 @@ public final class PartitionLog implements AutoCloseable {
         this.checkpoints = new Checkpoints(folder, context.background(), recovered);
         this.segments = new SegmentSet(
                 context.files(), context.openSegments(), path, recovered.segments(), recovered.logEndOffset());
-        this.writer = new LogWriter(context, folder, segments, checkpoints, recovered);
+        this.writer = new LogWriter(context, folder, segments, checkpoints, recovered, journal);
         this.compaction = LogCompaction.open(context, path, segments, writer::planList);
         this.repair = new LogRepair(context, folder, segments, checkpoints, writer, compaction);
         this.mayHaveLostEnd = recovered.mayHaveLostEnd();
@@ -90,8 +95,29 @@ public final class PartitionLog implements AutoCloseable {
      * A log with damaged segments opens too: see {@link LogView#damage}.
      */
     public static PartitionLog open(LogContext context, Path folder, LogConfig config) throws IOException {
-        LogCompaction.recover(context, folder);
-        return new PartitionLog(context, folder, config, Recovery.recover(context, folder, config.compact()));
+        JournaledLog journal =
+                context.journal() == null ? null : context.journal().log(folder);
+        Redo redo = journal == null ? new Redo() : journal.open();
+        PartitionLog log = null;
+        try {
+            LogCompaction.recover(context, folder);
+            Recovered recovered = Recovery.recover(context, folder, config.compact(), redo.forcedOffset());
+            log = new PartitionLog(context, folder, config, recovered, journal);
+            log.mayHaveLostEnd |= !JournalReplay.run(log, redo) || redo.isIncomplete();
+            log.writer.forcing().begin(config, !redo.writes().isEmpty());
+            return log;
+        } catch (IOException | RuntimeException failure) {
+            if (log != null) {
+                log.writer.release();
+                log.segments.close();
+            } else if (journal != null) {
+                journal.close(false);
+            }
+            if (failure.getCause() instanceof DiskFullException full) {
+                throw full;
+            }
+            throw failure;
+        }
     }
 
     /** Whether opening has found signs that the log once had records beyond its end. The replica is suspect then. */
@@ -175,6 +201,11 @@ public final class PartitionLog implements AutoCloseable {
     /** Forces to disk what is written. */
     public void force() throws IOException {
         writer.force();
+    }
+
+    /** Tells how far the log is on disk, and when that changes. */
+    public Forcing forcing() {
+        return writer.forcing();
     }
 
     /** A leader's term begins: its start offset is the log end offset. Written to the leader-epoch history with its first batch. */
@@ -343,7 +374,10 @@ public final class PartitionLog implements AutoCloseable {
     private void startAt(long offset) throws IOException {
         if (offset > logStartOffset) {
             // A log that forces every write is believed after a power loss, so its start must be as lasting.
-            folder.writeLogStart(offset, config.flushMessages() <= 1);
+            if (config.forcesEveryWrite()) {
+                writer.forcing().forceBelow(offset);
+            }
+            folder.writeLogStart(offset, config.forcesEveryWrite());
             logStartOffset = offset;
             highWatermark = Math.max(highWatermark, offset);
             checkpoints.startAt(offset);
@@ -381,8 +415,9 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     /** A changed topic configuration; acts at once. */
-    public void configure(LogConfig config) {
+    public void configure(LogConfig config) throws IOException {
         this.config = config;
+        writer.forcing().configure(config);
     }
 
     /**
@@ -545,6 +580,7 @@ public final class PartitionLog implements AutoCloseable {
     public void delete() throws IOException {
         compaction.cancel();
         writer.release();
+        writer.forcing().deleted();
         repair.cancel();
         tier.evictions().abandon();
         writer.fail(new IOException("the log was deleted"));

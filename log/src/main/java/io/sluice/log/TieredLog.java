@@ -314,6 +314,7 @@ public final class TieredLog {
                 // The store was rolled back. After a crash, even an empty later segment would leave a gap in the log.
                 writer.truncateTo(offset, logStartOffset);
             }
+            writer.forcing().restartAt(offset);
             checkpoints.beforeCut(offset);
             folder.deleteEpochs();
             know(next);

@@ -13,7 +13,7 @@ import java.util.Queue;
 
 /**
  * What is appended: gathered, written with one write, answered. An append with {@code acks=-1} is answered when the high
- * watermark has passed it, the others when they are written.
+ * watermark has passed it, one with {@code acks=1} when it is on the leader's disk.
  *
  * <p>{@code acks=-1} asks for {@code min.insync.replicas} of them: with fewer left in the partition's set the append is refused before anything is written, so that a
  * producer that tries again writes nothing twice.
@@ -56,6 +56,7 @@ final class Appends {
     private final InitialJump jump;
     private final int epoch;
     private final Queue<Uncommitted> uncommitted = new ArrayDeque<>();
+    private final Queue<Gathered> unforced = new ArrayDeque<>();
     private List<Gathered> gathered = new ArrayList<>();
     private List<Gathered> spare = new ArrayList<>();
     private boolean diskFull;
@@ -211,16 +212,28 @@ final class Appends {
     }
 
     /** Answers what was written and needs no commit, and what is committed. */
-    void answer(long highWatermark) {
+    void answer(long highWatermark) throws IOException {
         List<Gathered> written = spare;
         for (int i = 0; i < written.size(); i++) {
             Gathered one = written.get(i);
-            if (one.append().acks != ALL) {
+            if (one.append().acks == 0) {
                 handle.answer(one.append(), one.result());
+            } else if (one.append().acks != ALL) {
+                unforced.add(one);
             }
         }
         written.clear();
+        answerForced();
         answerCommitted(highWatermark);
+    }
+
+    /** Answers what waits for the leader's disk alone. */
+    void answerForced() throws IOException {
+        while (!unforced.isEmpty()
+                && (!store.forcesEveryWrite() || unforced.peek().lastOffset() < store.forcedOffset())) {
+            Gathered forced = unforced.remove();
+            handle.answer(forced.append(), forced.result());
+        }
     }
 
     /** The high watermark has moved. */
@@ -266,12 +279,12 @@ final class Appends {
             refuse(one.append(), storageFailure);
         }
         gathered.clear();
-        for (Gathered one : spare) {
-            if (one.append().acks != ALL) {
-                handle.answer(one.append(), one.result());
-            }
-        }
+        spare.stream().filter(one -> one.append().acks != ALL).forEach(unforced::add);
         spare.clear();
+        for (Gathered one : unforced) {
+            handle.answer(one.append(), AppendRefusals.LEAD_ENDED);
+        }
+        unforced.clear();
         for (Uncommitted one : uncommitted) {
             handle.answer(one.append(), AppendRefusals.LEAD_ENDED);
         }

@@ -92,8 +92,23 @@ public final class FilePartitionStore implements PartitionStore {
     }
 
     @Override
-    public void force() throws IOException {
-        log.force();
+    public void forceSoon() {
+        log.forcing().inBackground();
+    }
+
+    @Override
+    public boolean forcesEveryWrite() {
+        return log.forcing().forcesEveryWrite();
+    }
+
+    @Override
+    public long forcedOffset() throws IOException {
+        return log.forcing().forcedOffset();
+    }
+
+    @Override
+    public void onForced(Runnable listener) {
+        log.forcing().onProgress(listener);
     }
 
     @Override
@@ -127,7 +142,7 @@ public final class FilePartitionStore implements PartitionStore {
     }
 
     @Override
-    public void configure(LogConfig config) {
+    public void configure(LogConfig config) throws IOException {
         log.configure(config);
     }
 

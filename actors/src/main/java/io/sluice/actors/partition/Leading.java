@@ -194,7 +194,7 @@ final class Leading implements Term {
         }
         boolean wasFull = appends.wasDiskFull();
         try {
-            write();
+            appends.write();
         } catch (DiskFullException full) {
             transactions.discarded();
             if (!wasFull) {
@@ -220,15 +220,9 @@ final class Leading implements Term {
         }
     }
 
-    private void write() throws IOException {
-        if (upkeep.writesForce()) {
-            Phase.waitForDisk(() -> {
-                appends.write();
-                return null;
-            });
-        } else {
-            appends.write();
-        }
+    @Override
+    public void forced() throws IOException {
+        appends.answerForced();
     }
 
     @Override
@@ -249,7 +243,7 @@ final class Leading implements Term {
 
     @Override
     public void configure(LogConfig config) {
-        handle.configure(!upkeep.mayWaitForDisk(), config.compression());
+        handle.configure(config.compression());
         validation.configure(config);
     }
 

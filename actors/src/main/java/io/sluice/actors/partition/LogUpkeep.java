@@ -13,27 +13,16 @@ final class LogUpkeep {
     private final ActorContext<PartitionCommand> actor;
     private final PartitionSpec spec;
     private final PartitionStore store;
-    private final Forcing forcing;
     private final Compactions compactions;
     private LogConfig config;
+    private boolean forceIsDue;
 
     LogUpkeep(ActorContext<PartitionCommand> actor, PartitionContext node, PartitionSpec spec, PartitionStore store) {
         this.actor = actor;
         this.spec = spec;
         this.store = store;
-        this.forcing = new Forcing(spec.config());
         this.compactions = new Compactions(actor, store, node.compactions(), node.meters());
         this.config = spec.config();
-    }
-
-    /** Whether a write forces now and then. */
-    boolean writesForce() {
-        return forcing.writesForce();
-    }
-
-    /** Whether something here may wait for the disk. */
-    boolean mayWaitForDisk() {
-        return forcing.isOn();
     }
 
     LogConfig config() {
@@ -42,7 +31,6 @@ final class LogUpkeep {
 
     void configure(LogConfig config) throws IOException {
         store.configure(config);
-        forcing.configure(config);
         this.config = config;
         if (store.view().logEndOffset() > store.view().logStartOffset()) {
             written();
@@ -50,11 +38,11 @@ final class LogUpkeep {
         maintain();
     }
 
-    /** Something was written: it may have to be forced some time. */
+    /** The first unforced write starts the timer of {@code flush.ms}. */
     void written() {
-        long dueMs = forcing.written();
-        if (dueMs >= 0) {
-            actor.scheduleOnce(Duration.ofMillis(dueMs), actor.getSelf(), PartitionEvent.ForceDue.INSTANCE);
+        if (!forceIsDue && !config.forcesEveryWrite() && config.flushMs() != Long.MAX_VALUE) {
+            forceIsDue = true;
+            actor.scheduleOnce(Duration.ofMillis(config.flushMs()), actor.getSelf(), PartitionEvent.ForceDue.INSTANCE);
         }
     }
 
@@ -70,7 +58,8 @@ final class LogUpkeep {
         } else if (message instanceof PartitionEvent.Compacted compacted) {
             compactions.finish(compacted);
         } else if (message == PartitionEvent.ForceDue.INSTANCE) {
-            force();
+            forceIsDue = false;
+            store.forceSoon();
         } else {
             return false;
         }
@@ -91,13 +80,5 @@ final class LogUpkeep {
                             "{}: the disk is full; log maintenance is postponed until there is free space",
                             spec.partition());
         }
-    }
-
-    private void force() throws IOException {
-        forcing.timerIsOver();
-        Phase.waitForDisk(() -> {
-            store.force();
-            return null;
-        });
     }
 }

@@ -107,7 +107,12 @@ public sealed interface PartitionCommand
     record FetchInterrupted(int broker) implements PartitionCommand {}
 
     /** The topic's configuration has changed. */
-    record Configure(LogConfig config) implements PartitionCommand {}
+    record Configure(LogConfig config) implements PartitionCommand, Weighed {
+        @Override
+        public boolean isLarge() {
+            return true;
+        }
+    }
 
     /**
      * Answer who waits, remove the files, stop.
@@ -247,7 +252,12 @@ public sealed interface PartitionCommand
 
     /** See {@link PartitionHandle#deleteRecords}. */
     record DeleteRecords(long beforeOffset, Once<PartitionHandle.DeleteRecordsReply> reply)
-            implements PartitionCommand {}
+            implements PartitionCommand, Weighed {
+        @Override
+        public boolean isLarge() {
+            return true;
+        }
+    }
 
     /** See {@link PartitionHandle#describeProducers}. */
     record DescribeProducers(Once<Consumer<List<PartitionHandle.ProducerInfo>>> reply) implements PartitionCommand {}

@@ -47,6 +47,11 @@ sealed interface PartitionEvent extends PartitionCommand {
         INSTANCE
     }
 
+    /** More of the log is on disk, or a force has failed. */
+    enum Forced implements PartitionEvent {
+        INSTANCE
+    }
+
     /** {@code flush.ms} is over since the first unforced write. */
     enum ForceDue implements PartitionEvent {
         INSTANCE

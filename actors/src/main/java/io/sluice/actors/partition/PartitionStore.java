@@ -53,7 +53,16 @@ public interface PartitionStore extends RepairableLog {
 
     long pendingBytes();
 
-    void force() throws IOException;
+    /** Forces what is written, in the background. */
+    void forceSoon();
+
+    boolean forcesEveryWrite();
+
+    /** A power loss leaves everything below this offset. It fails if a force has. */
+    long forcedOffset() throws IOException;
+
+    /** The listener runs on any thread when {@link #forcedOffset} has something new to tell. */
+    void onForced(Runnable listener);
 
     void beginEpoch(int leaderEpoch) throws IOException;
 
@@ -71,7 +80,7 @@ public interface PartitionStore extends RepairableLog {
 
     long deleteRecordsBefore(long offset) throws IOException;
 
-    void configure(LogConfig config);
+    void configure(LogConfig config) throws IOException;
 
     /** Retention, rolling, expiry. */
     void maintain() throws IOException;

@@ -6,17 +6,9 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import java.io.IOException;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.RejectedExecutionException;
 
 /** What the phases of a partition have in common. */
 abstract class Phase extends AbstractOnMessageBehavior<PartitionCommand> {
-    /** A task that may wait for the disk. */
-    @FunctionalInterface
-    interface DiskTask<T> {
-        T run() throws IOException;
-    }
-
     final ActorContext<PartitionCommand> actor;
     final PartitionContext node;
     final PartitionSpec spec;
@@ -62,23 +54,6 @@ abstract class Phase extends AbstractOnMessageBehavior<PartitionCommand> {
         }
     }
 
-    /** Runs something that may wait for the disk, so that the dispatcher may put another thread in this one's place meanwhile. */
-    static <T> T waitForDisk(DiskTask<T> task) throws IOException {
-        DiskWait<T> wait = new DiskWait<>(task);
-        try {
-            ForkJoinPool.managedBlock(wait);
-        } catch (RejectedExecutionException noSpareThread) {
-            wait.block(); // without a spare thread, then
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            wait.block();
-        }
-        if (wait.failure != null) {
-            throw wait.failure;
-        }
-        return wait.result;
-    }
-
     /** A compaction has ended that nobody wants any more. */
     final void discard(PartitionStore.CompactionRun run) {
         try {
@@ -103,35 +78,6 @@ abstract class Phase extends AbstractOnMessageBehavior<PartitionCommand> {
             store.close();
         } catch (IOException | RuntimeException alsoFailed) {
             actor.getLog().debug("could not close {} after a failure", spec.partition(), alsoFailed);
-        }
-    }
-
-    private static final class DiskWait<T> implements ForkJoinPool.ManagedBlocker {
-        private final DiskTask<T> task;
-        private boolean done;
-        private T result;
-        private IOException failure;
-
-        DiskWait(DiskTask<T> task) {
-            this.task = task;
-        }
-
-        @Override
-        public boolean block() {
-            if (!done) {
-                done = true;
-                try {
-                    result = task.run();
-                } catch (IOException failed) {
-                    failure = failed;
-                }
-            }
-            return true;
-        }
-
-        @Override
-        public boolean isReleasable() {
-            return done;
         }
     }
 }

@@ -47,7 +47,6 @@ final class ReadablePartition implements PartitionHandle, Tiering.Leader {
     private volatile InSync inSync = InSync.UNKNOWN;
     private volatile boolean caughtUp;
     private volatile boolean closed;
-    private volatile boolean callersRun;
     private volatile Compression compression;
 
     ReadablePartition(
@@ -142,7 +141,7 @@ final class ReadablePartition implements PartitionHandle, Tiering.Leader {
                             + " (sluice.partition.mailbox.max.bytes, sluice.inflight.max.bytes): retry"));
             return;
         }
-        append.work = callersRun ? AppendWork.of(append.batches, compression) : AppendWork.LARGE;
+        append.work = AppendWork.of(append.batches, compression);
         send(append, append.isLarge());
         if (closed && append.claim()) {
             answer(append, NOT_LEADER);
@@ -151,7 +150,7 @@ final class ReadablePartition implements PartitionHandle, Tiering.Leader {
 
     /** Sends a message that causes a write. The calling thread may do a small write itself. */
     void send(PartitionCommand message, boolean large) {
-        PartitionCaller.send(callersRun && !large, () -> actor.tell(message));
+        PartitionCaller.send(!large, () -> actor.tell(message));
     }
 
     @Override
@@ -160,7 +159,7 @@ final class ReadablePartition implements PartitionHandle, Tiering.Leader {
             waiter.dataAvailable(partition);
             return;
         }
-        PartitionCaller.send(callersRun, () -> actor.tell(new PartitionCommand.Await(waiter, offset, bound)));
+        PartitionCaller.send(leads, () -> actor.tell(new PartitionCommand.Await(waiter, offset, bound)));
         if (closed) {
             waiter.dataAvailable(partition);
         }
@@ -274,11 +273,9 @@ final class ReadablePartition implements PartitionHandle, Tiering.Leader {
     }
 
     /**
-     * @param mayRun whether callers may run this partition's mailbox: not where it waits for the disk
      * @param stored the codec of the topic; null if it keeps the producer's
      */
-    void configure(boolean mayRun, Compression stored) {
-        callersRun = mayRun;
+    void configure(Compression stored) {
         compression = stored;
     }
 

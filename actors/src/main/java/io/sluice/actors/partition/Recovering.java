@@ -77,7 +77,6 @@ final class Recovering extends Phase {
         if (stop || delete != null) {
             return end(opened.store());
         } else if (opened.store() != null) {
-            opened.store().configure(config);
             return replicating(opened.store());
         } else if (opened.failure() instanceof DiskFullException full) {
             actor.getLog()
@@ -94,6 +93,7 @@ final class Recovering extends Phase {
 
     private Behavior<PartitionCommand> replicating(PartitionStore store) {
         try {
+            store.configure(config);
             Behavior<PartitionCommand> next = new Replicating(actor, node, spec.withConfig(config), store);
             later.forEach(actor.getSelf()::tell);
             return next;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.Signal;
@@ -57,6 +58,8 @@ final class Replicating extends Phase {
         this.repairs = new Repairs(
                 new PartitionRepairHost(host, node, spec.partition(), tiering, replication), spec.partition(), store);
         repairs.logChanged();
+        ActorRef<PartitionCommand> self = actor.getSelf();
+        store.onForced(() -> self.tell(PartitionEvent.Forced.INSTANCE));
         replication.start();
     }
 
@@ -74,6 +77,9 @@ final class Replicating extends Phase {
     private Behavior<PartitionCommand> dispatch(PartitionCommand message) throws IOException {
         if (message instanceof PartitionCommand.Append || message == PartitionEvent.Flush.INSTANCE) {
             term.onMessage(message);
+        } else if (message == PartitionEvent.Forced.INSTANCE) {
+            replication.forced();
+            term.forced();
         } else if (message instanceof PartitionCommand.Campaign) {
             choose(NOBODY);
         } else if (message instanceof PartitionCommand.Nominate nominate) {
@@ -224,7 +230,12 @@ final class Replicating extends Phase {
     private void onConfigure(PartitionCommand.Configure configure) throws IOException {
         term.settle();
         tiering.configure(configure.config());
+        boolean forcedBefore = store.forcesEveryWrite();
         upkeep.configure(configure.config());
+        if (store.forcesEveryWrite() != forcedBefore) {
+            replication.flushChanged();
+            term.forced();
+        }
         replication.requireInsync(configure.config().minInsyncReplicas());
         term.configure(configure.config());
         term.logChanged();

@@ -198,6 +198,15 @@ final class Replication {
         perform(core.requireInsync(replicas));
     }
 
+    void forced() throws IOException {
+        store.forcedOffset(); // A failed force ends the replica, also while nothing waits for it.
+        perform(core.forced());
+    }
+
+    void flushChanged() throws IOException {
+        perform(core.flushChanged());
+    }
+
     /** The leader's own log has grown. */
     void appended() throws IOException {
         perform(core.appended(store.view().logEndOffset()));

@@ -133,8 +133,23 @@ final class SnapshottedStore implements PartitionStore {
     }
 
     @Override
-    public void force() throws IOException {
-        log.force();
+    public void forceSoon() {
+        log.forceSoon();
+    }
+
+    @Override
+    public boolean forcesEveryWrite() {
+        return log.forcesEveryWrite();
+    }
+
+    @Override
+    public long forcedOffset() throws IOException {
+        return log.forcedOffset();
+    }
+
+    @Override
+    public void onForced(Runnable listener) {
+        log.onForced(listener);
     }
 
     @Override
@@ -153,7 +168,7 @@ final class SnapshottedStore implements PartitionStore {
     }
 
     @Override
-    public void configure(LogConfig config) {
+    public void configure(LogConfig config) throws IOException {
         log.configure(config);
     }
 

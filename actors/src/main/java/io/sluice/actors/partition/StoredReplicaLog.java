@@ -39,6 +39,20 @@ public record StoredReplicaLog(PartitionStore store, Tiering tiering) implements
     }
 
     @Override
+    public boolean forcesEveryWrite() {
+        return store.forcesEveryWrite();
+    }
+
+    @Override
+    public long forcedOffset() {
+        try {
+            return store.forcedOffset();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    @Override
     public int epochAt(long offset) {
         return store.view().epochAt(offset);
     }

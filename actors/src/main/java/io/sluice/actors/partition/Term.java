@@ -12,6 +12,9 @@ interface Term {
     /** Offsets below are committed. */
     void highWatermark(long offset) throws IOException;
 
+    /** More of the log is on disk. */
+    default void forced() throws IOException {}
+
     /** Nothing that was sent by now shall be missing in the log. */
     void settle() throws IOException;
 

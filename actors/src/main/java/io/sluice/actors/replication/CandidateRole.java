@@ -49,10 +49,14 @@ final class CandidateRole extends ReplicaRole {
     @Override
     void enter() {
         // Alone, the own promise decides: promise and sync are one write.
-        boolean alone = set.size() == 1 && !replica.isSuspect();
+        boolean alone = set.size() == 1 && !replica.isSuspect() && replica.holdsLog();
         int syncedBefore = replica.state().synced();
         ReplicaState promised = replica.state().withPromise(epoch, set.version());
-        replica.persist(alone ? promised.withSynced(epoch) : promised, () -> promisedItself(syncedBefore));
+        replica.persist(alone ? promised.withSynced(epoch) : promised, () -> {
+            if (replica.role() == this) {
+                replica.whenHeld(() -> promisedItself(syncedBefore));
+            }
+        });
     }
 
     private void promisedItself(int synced) {

@@ -14,6 +14,7 @@ final class CatchUpRole extends ReplicaRole {
     private final long targetEnd;
     private final Puller puller;
     private int unanswered;
+    private boolean caughtUp;
 
     /** @param faithful see {@link LeaderRole} */
     CatchUpRole(
@@ -55,6 +56,9 @@ final class CatchUpRole extends ReplicaRole {
     /** A source that does not answer may never come back: with a new candidacy the best log of those who are there is found. */
     @Override
     void retry() {
+        if (caughtUp) {
+            return;
+        }
         unanswered++;
         if (unanswered > UNANSWERED_MAX) {
             replica.stepDown(epoch);
@@ -90,7 +94,8 @@ final class CatchUpRole extends ReplicaRole {
             return;
         }
         if (logEnd >= targetEnd) {
-            replica.become(new LeaderRole(replica, epoch, set, faithful));
+            caughtUp = true;
+            replica.whenHeld(() -> replica.become(new LeaderRole(replica, epoch, set, faithful)));
         } else {
             puller.fetch(false);
         }

@@ -7,6 +7,7 @@ final class FollowerRole extends ReplicaRole {
     private final int epoch;
     private final long epochStart;
     private final Puller puller;
+    private boolean awaitsForce;
 
     FollowerRole(Replica replica, int leader, ReplicaMessage.Leading leading) {
         super(replica);
@@ -52,9 +53,12 @@ final class FollowerRole extends ReplicaRole {
     @Override
     void appended(long logEnd) {
         ReplicaMessage.Records records = puller.written();
-        if (records == null) {
-            return;
+        if (records != null) {
+            replica.whenHeld(() -> held(records, logEnd));
         }
+    }
+
+    private void held(ReplicaMessage.Records records, long logEnd) {
         if (records.admitted()) {
             replica.trustAgain();
         }
@@ -84,9 +88,19 @@ final class FollowerRole extends ReplicaRole {
         return replica.state().synced() == epoch && replica.log.endOffset() >= replica.highWatermark();
     }
 
+    /** A fetch acknowledges the whole log, so it waits until that is forced. */
     private void fetch() {
-        if (replica.role() == this) {
+        if (replica.role() != this || awaitsForce) {
+            return;
+        }
+        if (replica.holdsLog()) {
             puller.fetch(replica.state().synced() == epoch);
+        } else {
+            awaitsForce = true;
+            replica.whenHeld(() -> {
+                awaitsForce = false;
+                retry();
+            });
         }
     }
 }

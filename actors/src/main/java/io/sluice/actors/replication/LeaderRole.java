@@ -267,7 +267,9 @@ final class LeaderRole extends ReplicaRole {
     // commit
 
     void advance() {
-        long committed = heldByQuorum();
+        // What this replica shows to readers is on its own disk too, so that it can be deleted, compacted or uploaded.
+        long own = replica.heldOffset();
+        long committed = own < epochStart ? NOTHING : Math.min(heldByQuorum(), own);
         if (committed != NOTHING) {
             if (serving) {
                 replica.raiseHighWatermark(committed);

@@ -19,6 +19,7 @@ final class Replica {
 
     private final ReplicaOrigin origin;
     private final Deque<Pending> pending = new ArrayDeque<>();
+    private final List<Runnable> awaitingForce = new ArrayList<>();
     private List<ReplicaEffect> effects = new ArrayList<>();
     private ReplicaState state;
     private ReplicaRole role = new WaitingRole(this);
@@ -28,6 +29,11 @@ final class Replica {
     private int minInsyncReplicas;
     private long highWatermark;
     private long lastNumber;
+
+    /** Whether unforced records count. The stored state names the boot then, before anything is acknowledged. */
+    private boolean reliesOnBoot;
+
+    private int flushChanges;
 
     Replica(ReplicaCore.Identity identity, ReplicaState remembered, ReplicaLog log, ReplicaRules rules) {
         this.self = identity.self();
@@ -44,6 +50,7 @@ final class Replica {
         this.state = remembered.withPromise(written, remembered.setVersion()).withSynced(written);
         this.heard = state.promised();
         this.highWatermark = log.localStartOffset();
+        this.reliesOnBoot = !log.forcesEveryWrite();
     }
 
     // memory
@@ -84,7 +91,7 @@ final class Replica {
 
     private ReplicaState marked(ReplicaState next) {
         if (!suspect) {
-            return next.withMarks(origin.directory(), origin.boot());
+            return next.withMarks(origin.directory(), log.forcesEveryWrite() ? ReplicaState.NONE : origin.boot());
         }
         // At the next start, the log no longer tells that it has lost its end.
         return origin.logLost() ? next.withMarks(ReplicaState.NONE, ReplicaState.NONE) : next;
@@ -157,6 +164,45 @@ final class Replica {
 
     // log
 
+    /** Records below this offset may count towards a commit. */
+    long heldOffset() {
+        return reliesOnBoot ? Long.MAX_VALUE : rules.held(log);
+    }
+
+    boolean holdsLog() {
+        return heldOffset() >= log.endOffset();
+    }
+
+    /** Runs {@code then} once the whole log counts. Nothing is appended meanwhile. */
+    void whenHeld(Runnable then) {
+        if (awaitingForce.isEmpty() && holdsLog()) {
+            then.run();
+        } else {
+            awaitingForce.add(then);
+        }
+    }
+
+    void forced() {
+        if (!awaitingForce.isEmpty() && holdsLog()) {
+            List<Runnable> due = List.copyOf(awaitingForce);
+            awaitingForce.clear();
+            due.forEach(Runnable::run);
+        }
+        if (role instanceof LeaderRole leader) {
+            leader.advance();
+        }
+    }
+
+    void flushChanged() {
+        int change = ++flushChanges;
+        reliesOnBoot = false;
+        persist(state, () -> {
+            reliesOnBoot = change == flushChanges ? !log.forcesEveryWrite() : reliesOnBoot;
+            forced();
+        });
+        forced();
+    }
+
     /** Epoch of the last record; -1 without any. */
     int lastEpoch() {
         long end = log.endOffset();
@@ -202,6 +248,7 @@ final class Replica {
 
     void become(ReplicaRole next) {
         role.leave();
+        awaitingForce.clear();
         role = next;
         next.enter();
     }

@@ -285,6 +285,18 @@ public final class ReplicaCore {
         return replica.takeEffects();
     }
 
+    /** {@link ReplicaLog#forcedOffset} has risen. */
+    public List<ReplicaEffect> forced() {
+        replica.forced();
+        return replica.takeEffects();
+    }
+
+    /** {@link ReplicaLog#forcesEveryWrite} has changed, and the whole log is forced. */
+    public List<ReplicaEffect> flushChanged() {
+        replica.flushChanged();
+        return replica.takeEffects();
+    }
+
     /** Whether something is under way that may need {@link #retry}. A follower's fetch may rest at its leader for as long as nothing happens. */
     public boolean awaitsAnswer() {
         return !replica.isDurable() || replica.role().awaitsAnswer();

@@ -14,6 +14,16 @@ public interface ReplicaLog {
     /** The offset that the next record will get. */
     long endOffset();
 
+    /** Whether records count only when they are on disk. Otherwise the replica is suspect after a power loss. */
+    default boolean forcesEveryWrite() {
+        return false;
+    }
+
+    /** A power loss leaves everything below this offset. Tell {@link ReplicaCore#forced} when it has risen. */
+    default long forcedOffset() {
+        return endOffset();
+    }
+
     /** Leader epoch that wrote {@code offset}; -1 if unknown. */
     int epochAt(long offset);
 

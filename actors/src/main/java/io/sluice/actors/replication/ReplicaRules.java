@@ -53,6 +53,11 @@ class ReplicaRules {
         return fetch.synced() && !fetch.suspect() && fetch.offset() >= epochStart;
     }
 
+    /** What a replica that will be trusted after a power loss may acknowledge, or count as its own part of a commit. */
+    long held(ReplicaLog log) {
+        return log.forcedOffset();
+    }
+
     /** How many replicas must hold a record before it is committed. */
     int commitQuorum(ReplicaSet set, int minInsyncReplicas) {
         return set.commitQuorum(minInsyncReplicas);

@@ -49,6 +49,8 @@ final class MemoryStore implements PartitionStore {
     volatile CompactionRun compaction;
     volatile CountDownLatch closing = new CountDownLatch(0);
 
+    private volatile long forcedEnd;
+    private volatile Runnable onForced = () -> {};
     private int prepared;
     private long logStart;
     private long logEnd;
@@ -123,9 +125,30 @@ final class MemoryStore implements PartitionStore {
     }
 
     @Override
-    public void force() throws IOException {
-        mayFail("force");
+    public void forceSoon() {
         forces++;
+    }
+
+    @Override
+    public boolean forcesEveryWrite() {
+        return config.forcesEveryWrite();
+    }
+
+    @Override
+    public long forcedOffset() throws IOException {
+        mayFail("force");
+        return forcedEnd;
+    }
+
+    @Override
+    public void onForced(Runnable listener) {
+        onForced = listener;
+    }
+
+    /** The disk has come this far. */
+    void forced(long offset) {
+        forcedEnd = offset;
+        onForced.run();
     }
 
     @Override

@@ -57,7 +57,7 @@ class PartitionTest {
     }
 
     @Test
-    void networkThreadsRunAPartitionForSmallAppendsUnlessItWaitsForTheDisk() throws Exception {
+    void networkThreadsRunAPartitionForSmallAppends() throws Exception {
         // Given
         PartitionHandle plain = rig.lead(0);
         rig.spawn(1, Limits.DEFAULTS, flushing(1, Long.MAX_VALUE));
@@ -68,7 +68,7 @@ class PartitionTest {
         assertThat(lent(plain, AppendWork.CALLER_SENT_MAX_BYTES + 1))
                 .as("a large append")
                 .isZero();
-        assertThat(lent(forced, 100)).as("an append that may wait for the disk").isZero();
+        assertThat(lent(forced, 100)).as("an append that the journal forces").isEqualTo(1);
     }
 
     private static int lent(PartitionHandle to, int bytes) throws Exception {
@@ -471,7 +471,7 @@ class PartitionTest {
         return behavior.unsafeCast();
     }
 
-    private static LogConfig flushing(long messages, long ms) {
+    static LogConfig flushing(long messages, long ms) {
         LogConfig d = LogConfig.DEFAULTS;
         return new LogConfig(
                 d.segmentBytes(),

@@ -44,18 +44,6 @@ class StorageFailureTest {
     }
 
     @Test
-    void aFailedForceTakesThePartitionOffline() throws Exception {
-        ActorRef<PartitionCommand> replica = rig.spawn(0);
-        PartitionHandle leader = rig.awaitLead();
-        rig.store(0).failing = "force";
-
-        replica.tell(PartitionEvent.ForceDue.INSTANCE);
-
-        assertThat(PartitionRig.next(rig.failures)).contains("force failed");
-        assertThat(leader.isClosed()).isTrue();
-    }
-
-    @Test
     void aLogThatFailsToCloseIsTrustedOnlyUntilTheNextBoot() throws Exception {
         UUID boot = new UUID(2, 2);
         rig.origin = new ReplicaOrigin(new UUID(1, 1), boot, true, false);

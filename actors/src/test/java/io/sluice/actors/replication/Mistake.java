@@ -60,6 +60,13 @@ public enum Mistake {
         }
     }),
 
+    COUNTS_UNFORCED_RECORDS(new ReplicaRules() {
+        @Override
+        long held(ReplicaLog log) {
+            return log.endOffset();
+        }
+    }),
+
     TAKES_LATE_ANSWERS(new ReplicaRules() {
         @Override
         boolean isAnswerTo(long outstanding, long number) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.config;
 
+import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.TierImage;
 import io.sluice.log.LogConfig;
@@ -19,19 +20,19 @@ public final class TopicConfigs {
     private static final int TIERED_SEGMENT_BYTES_MAX = 128 << 20;
 
     private final ConfigResolver resolver;
-    private final boolean forcesEveryWrite;
     private final long uploadMs;
 
     public TopicConfigs(BrokerSettings settings) {
         this.resolver = new ConfigResolver(settings);
-        this.forcesEveryWrite = settings.forcesEveryWrite();
         this.uploadMs = settings.longValue("sluice.tier.upload.ms");
     }
 
     public LogConfig effective(MetadataImage image, MetadataImage.TopicInfo topic) {
         Lookup lookup = new Lookup(resolver.brokerLayers(image), topic.configs());
         int generation = image.tier().generation(topic.id());
-        return generation == 0 ? lookup.logConfig() : lookup.logConfig().withTier(lookup.tier(generation));
+        // Offsets, schemas and the state of queries give the records of other topics their meaning.
+        LogConfig config = lookup.logConfig(topic.internal() || InternalTopics.isShownAsInternal(topic.name()));
+        return generation == 0 ? config : config.withTier(lookup.tier(generation));
     }
 
     /**
@@ -40,7 +41,7 @@ public final class TopicConfigs {
      * @param configs what is set for the topic itself
      */
     public LogConfig effective(MetadataImage image, Map<String, String> configs) {
-        return new Lookup(resolver.brokerLayers(image), configs).logConfig();
+        return new Lookup(resolver.brokerLayers(image), configs).logConfig(false);
     }
 
     /** The value that is set, or {@link LogConfig#MIN_INSYNC_UNSET}. It is much cheaper than {@link #effective}. */
@@ -57,7 +58,7 @@ public final class TopicConfigs {
             this.configs = configs;
         }
 
-        LogConfig logConfig() {
+        LogConfig logConfig(boolean internal) {
             List<String> policies = ConfigKey.elements(key("cleanup.policy").value());
             Compression compression = compression(key("compression.type").value());
             // A later change of the broker's cleanup.policy must not compact a tiered topic.
@@ -80,7 +81,9 @@ public final class TopicConfigs {
                     key("min.compaction.lag.ms").longValue(),
                     key("max.compaction.lag.ms").longValue(),
                     key("min.cleanable.dirty.ratio").doubleValue(),
-                    forcesEveryWrite ? EVERY_WRITE : key("flush.messages").longValue(),
+                    internal || key("log.flush").value().equals("always")
+                            ? EVERY_WRITE
+                            : key("flush.messages").longValue(),
                     key("flush.ms").longValue(),
                     minInsyncReplicas(),
                     TierConfig.NEVER);

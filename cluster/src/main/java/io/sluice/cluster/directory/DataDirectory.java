@@ -7,6 +7,7 @@ import io.sluice.cluster.sharding.EntityIds;
 import io.sluice.cluster.sharding.PartitionFolders;
 import io.sluice.cluster.voters.KnownVoters;
 import io.sluice.log.file.DiskReserve;
+import io.sluice.log.file.LogFiles;
 import io.sluice.log.file.NioLogFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,8 +28,9 @@ import org.slf4j.LoggerFactory;
  * <pre>
  *   data/
  *     lock              held by the process that uses the directory
- *     node.properties   format.version=1, node.id, directory.id, cluster.id (once it is known)
+ *     node.properties   format.version=2, node.id, directory.id, cluster.id (once it is known)
  *     voters.properties see KnownVoters
+ *     journal/          see Journal
  *     replica-state     journal of promised and synced epochs
  *     reserve           space for starting and deleting when the disk is full
  *     tier/             the default object store
@@ -37,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 public final class DataDirectory implements AutoCloseable {
-    static final int FORMAT_VERSION = 1;
+    static final int FORMAT_VERSION = 2;
 
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
 
@@ -47,6 +49,7 @@ public final class DataDirectory implements AutoCloseable {
     private final UUID directoryId;
     private final KnownVoters voters;
     private volatile String clusterId;
+    private int formatVersion = FORMAT_VERSION;
 
     private DataDirectory(Path path, DirectoryLock lock, int nodeId, UUID directoryId, String clusterId) {
         this.path = path;
@@ -125,6 +128,14 @@ public final class DataDirectory implements AutoCloseable {
         return reserve;
     }
 
+    /** Comes before the journal is written, because a release that does not replay it would lose records. */
+    public void raiseFormat(LogFiles files) throws IOException {
+        if (formatVersion < FORMAT_VERSION) {
+            write(files, path, nodeId, directoryId, clusterId);
+            formatVersion = FORMAT_VERSION;
+        }
+    }
+
     public Path path() {
         return path;
     }
@@ -151,7 +162,7 @@ public final class DataDirectory implements AutoCloseable {
         if (clusterId == null) {
             clusterId = id;
             try {
-                write(path, nodeId, directoryId, id);
+                write(new NioLogFiles(), path, nodeId, directoryId, id);
             } catch (IOException unusable) {
                 throw new StartupException(path + " can't be written: " + describe(unusable), unusable);
             }
@@ -170,18 +181,20 @@ public final class DataDirectory implements AutoCloseable {
             properties.load(in);
         } catch (NoSuchFileException fresh) {
             UUID directoryId = UUID.randomUUID();
-            write(path, nodeId, directoryId, null);
+            write(new NioLogFiles(), path, nodeId, directoryId, null);
             return new DataDirectory(path, lock, nodeId, directoryId, null);
         } catch (IllegalArgumentException | java.nio.charset.MalformedInputException garbage) {
             throw new StartupException(file + " is damaged: expected a properties file");
         }
         check(file, properties, nodeId);
-        return new DataDirectory(
+        DataDirectory found = new DataDirectory(
                 path,
                 lock,
                 nodeId,
                 UUID.fromString(properties.getProperty("directory.id")),
                 properties.getProperty("cluster.id"));
+        found.formatVersion = number(file, properties, "format.version");
+        return found;
     }
 
     private static void check(Path file, Properties properties, int nodeId) {
@@ -212,14 +225,14 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static void write(Path path, int nodeId, UUID directoryId, String clusterId) throws IOException {
+    private static void write(LogFiles files, Path path, int nodeId, UUID directoryId, String clusterId)
+            throws IOException {
         String content = "# Sluice: which node this directory belongs to. Do not edit.\n"
                 + "format.version=" + FORMAT_VERSION + "\n"
                 + "node.id=" + nodeId + "\n"
                 + "directory.id=" + directoryId + "\n"
                 + (clusterId == null ? "" : "cluster.id=" + clusterId + "\n");
-        new NioLogFiles()
-                .writeAtomically(path.resolve("node.properties"), StandardCharsets.UTF_8.encode(content), true);
+        files.writeAtomically(path.resolve("node.properties"), StandardCharsets.UTF_8.encode(content), true);
     }
 
     private static String describe(IOException failure) {

@@ -151,10 +151,13 @@ final class NodeMetrics {
     }
 
     private void logs(LogMeters meters) {
+        published.counter("log.forces", "times that a segment was forced to disk", meters.forces);
+        published.counter("journal.forces", "groups of appends that the journal forced to disk", meters.journalForces);
+        published.counter("journal.bytes", "bytes written to the journal", meters.journalBytes);
         published.counter(
-                "log.forces",
-                "times that a partition waited until its log was on disk (log.flush, flush.messages, flush.ms)",
-                meters.forces);
+                "journal.overflows",
+                "small appends that were forced in their segments, because the journal was full",
+                meters.journalOverflows);
         published.counter("log.cold.reads", "times that old records were loaded into the page cache", meters.coldReads);
         published.gauge("log.cold.reads.active", "such loads that run now", meters.coldReadsActive::get);
         published.counter("log.compaction.bytes.read", "bytes read by compactions", meters.compactionBytesRead);

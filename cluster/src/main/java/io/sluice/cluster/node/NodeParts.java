@@ -93,8 +93,10 @@ import io.sluice.log.LogContext;
 import io.sluice.log.LogLimits;
 import io.sluice.log.file.DiskReserve;
 import io.sluice.log.file.NioLogFiles;
+import io.sluice.log.journal.Journal;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -141,6 +143,7 @@ final class NodeParts {
     final PartitionFolders folders;
     final MetadataSnapshots snapshots;
     final ReplicaStateKeeper states;
+    final JournalThreads journalThreads = new JournalThreads();
     final LogContext logs;
     final NodeTier tier;
     final NodeServices services = new NodeServices();
@@ -203,7 +206,7 @@ final class NodeParts {
         this.groups = new NodeGroups(
                 context, transactions.enroller, new DeferredShareStates(() -> services.find(ShareStates.class)
                         .orElseThrow()));
-        this.logs = LogContext.of(new NioLogFiles(reserve), options.clock(), background, logLimits(settings));
+        this.logs = logs(settings);
         this.tier = new NodeTier(context, logs, key -> dynamic(settings, key));
         this.disk = diskGuard();
         this.snapshots = MetadataSnapshots.open(logs.files(), metadataFolder());
@@ -226,6 +229,19 @@ final class NodeParts {
         this.leaderWaits = new LeaderWaits(leaderships, Duration.ofMillis(settings.leaderWaitMaxMs()));
         this.elections = new PreferredElections(leaderships, images::image, this::seekLeader);
         listen();
+    }
+
+    private LogContext logs(BrokerSettings settings) throws IOException {
+        LogContext shared = LogContext.of(new NioLogFiles(reserve), options.clock(), background, logLimits(settings));
+        directory.raiseFormat(shared.files().essential());
+        return shared.with(Journal.open(
+                shared.files(),
+                directory.path(),
+                Journal.Sizes.forDisk(
+                        DiskSpace.of(directory.path()).map(DiskSpace::total).orElse(Long.MAX_VALUE)),
+                journalThreads.executors(),
+                new SecureRandom()::nextLong,
+                shared.meters()));
     }
 
     private PartitionSharding startSharding(BrokerSettings settings) {

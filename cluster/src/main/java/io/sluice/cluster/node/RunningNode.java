@@ -464,7 +464,13 @@ final class RunningNode implements SluiceNode {
         // These threads write files, so they must end before another node can have the data directory.
         parts.tier.stop(LAST_TASKS_TIMEOUT);
         parts.background.awaitIdle(LAST_TASKS_TIMEOUT);
+        parts.journalThreads.stop(LAST_TASKS_TIMEOUT);
         parts.security.close();
+        try {
+            parts.logs.journal().close();
+        } catch (IOException | RuntimeException failure) {
+            LOG.warn("could not close the journal; the next start reads it: {}", failure.getMessage());
+        }
         try {
             parts.states.close();
         } catch (IOException | RuntimeException failure) {

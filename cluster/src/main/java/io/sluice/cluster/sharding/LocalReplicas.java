@@ -62,7 +62,7 @@ public final class LocalReplicas {
                 0,
                 config,
                 voters,
-                home.originOfForced(new VoterRules().expectsBlank(voters, node.brokerId())),
+                home.origin(new VoterRules().expectsBlank(voters, node.brokerId())),
                 snapshots,
                 0);
     }

@@ -2,7 +2,6 @@
 package io.sluice.cluster.sharding;
 
 import io.sluice.actors.replication.ReplicaOrigin;
-import io.sluice.actors.replication.ReplicaState;
 import java.util.UUID;
 
 /**
@@ -15,10 +14,5 @@ public record ReplicaHome(UUID directory, UUID boot) {
     /** @param blankExpected a replica here that remembers nothing is new */
     ReplicaOrigin origin(boolean blankExpected) {
         return new ReplicaOrigin(directory, boot, blankExpected, false);
-    }
-
-    /** The same for a log every write of which is forced: no power loss takes anything of it. */
-    ReplicaOrigin originOfForced(boolean blankExpected) {
-        return new ReplicaOrigin(directory, ReplicaState.NONE, blankExpected, false);
     }
 }

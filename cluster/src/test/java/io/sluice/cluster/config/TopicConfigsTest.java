@@ -3,11 +3,16 @@ package io.sluice.cluster.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.log.LogConfig;
 import io.sluice.log.TierConfig;
 import io.sluice.log.batch.Compression;
+import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TopicConfigsTest {
     private static LogConfig effective(
@@ -19,8 +24,12 @@ class TopicConfigsTest {
     }
 
     @Test
-    void nothingSetGivesTheLogsDefaults() {
-        assertThat(effective(Map.of(), Map.of(), Map.of(), Map.of())).isEqualTo(LogConfig.DEFAULTS);
+    void nothingSetGivesTheLogsDefaultsButForcesEveryWrite() {
+        assertThat(effective(Map.of(), Map.of(), Map.of(), Map.of()))
+                .matches(LogConfig::forcesEveryWrite)
+                .usingRecursiveComparison()
+                .ignoringFields("flushMessages")
+                .isEqualTo(LogConfig.DEFAULTS);
     }
 
     @Test
@@ -79,6 +88,7 @@ class TopicConfigsTest {
                         Map.entry("min.cleanable.dirty.ratio", "0.25"),
                         Map.entry("flush.messages", "14"),
                         Map.entry("flush.ms", "15"),
+                        Map.entry("log.flush", "os"),
                         Map.entry("min.insync.replicas", "16")));
 
         assertThat(config)
@@ -106,14 +116,25 @@ class TopicConfigsTest {
                         TierConfig.NEVER));
     }
 
-    @Test
-    void everyWriteOfEveryTopicIsForcedWhereTheBrokerSaysSo() throws Exception {
-        BrokerSettings settings = BrokerSettings.parse(Map.of("log.flush", "always"));
+    @ParameterizedTest
+    @CsvSource({
+        "orders, always, flush.messages, 1000, true",
+        "orders, always, log.flush, os, false",
+        "orders, os, flush.messages, 1000, false",
+        "orders, os, flush.messages, 1, true",
+        "orders, os, log.flush, always, true",
+        "__consumer_offsets, os, log.flush, os, true",
+        "_schemas, os, log.flush, os, true"
+    })
+    void aTopicChoosesWhetherItIsForcedUnlessItIsInternal(
+            String name, String ofNode, String key, String value, boolean forced) {
+        TopicConfigs configs = new TopicConfigs(BrokerSettings.parse(Map.of("log.flush", ofNode)));
+        MetadataImage.TopicInfo topic =
+                new MetadataImage.TopicInfo(new UUID(1, 1), name, false, List.of(), Map.of(key, value));
 
-        LogConfig config = new TopicConfigs(settings)
-                .effective(new FakeImage(Map.of(), Map.of()), Map.of("flush.messages", "1000"));
+        LogConfig config = configs.effective(new FakeImage(Map.of(), Map.of()), topic);
 
-        assertThat(config.flushMessages()).isEqualTo(1);
+        assertThat(config.forcesEveryWrite()).isEqualTo(forced);
     }
 
     @Test

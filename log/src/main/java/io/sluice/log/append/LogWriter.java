@@ -7,6 +7,7 @@ import io.sluice.log.LogCorruptException;
 import io.sluice.log.LogWriteException;
 import io.sluice.log.epoch.LeaderEpochHistory;
 import io.sluice.log.file.DiskFullException;
+import io.sluice.log.journal.JournaledLog;
 import io.sluice.log.producer.ProducerStates;
 import io.sluice.log.recovery.Checkpoints;
 import io.sluice.log.recovery.Durability;
@@ -44,6 +45,7 @@ public final class LogWriter {
     private final Checkpoints checkpoints;
     private final Durability durability;
 
+    private final Forcing forcing;
     private ProducerStates producers;
     private Preparation preparation;
     private PendingAppends pending;
@@ -52,11 +54,15 @@ public final class LogWriter {
     private boolean changed;
     private boolean rolledOverGap;
     private long nextListingMs;
-    private long unforcedSinceMs = -1;
     private IOException broken;
 
     public LogWriter(
-            LogContext context, LogFolder folder, SegmentSet segments, Checkpoints checkpoints, Recovered recovered)
+            LogContext context,
+            LogFolder folder,
+            SegmentSet segments,
+            Checkpoints checkpoints,
+            Recovered recovered,
+            JournaledLog journal)
             throws IOException {
         this.context = context;
         this.folder = folder;
@@ -64,6 +70,7 @@ public final class LogWriter {
         this.checkpoints = checkpoints;
         this.durability =
                 new Durability(context, folder.path(), recovered.recoveryPoint(), recovered.listed(), checkpoints);
+        this.forcing = new Forcing(durability, segments, journal);
         this.logEndOffset = recovered.logEndOffset();
         this.lastEpoch = recovered.lastEpoch();
         if (recovered.recoveryPoint() < logEndOffset) {
@@ -111,6 +118,10 @@ public final class LogWriter {
         return durability.forcedUpTo();
     }
 
+    public Forcing forcing() {
+        return forcing;
+    }
+
     public int lastEpoch() {
         return lastEpoch;
     }
@@ -135,6 +146,7 @@ public final class LogWriter {
         LeaderEpochHistory epochsBefore = checkpoints.epochs();
         Segment activeBefore = segments.active();
         int lastEpochBefore = lastEpoch;
+        boolean mustForce;
         boolean followsRoll = activeBefore.sizeBytes() == 0 && segments.array().length > 1;
         try {
             changed = true;
@@ -152,6 +164,8 @@ public final class LogWriter {
                 writeOne(first, end, endBefore, config);
                 first = end;
             }
+            mustForce =
+                    forcing.written(pending, endBefore, config, context.clock().millis());
         } catch (IOException e) {
             undo(endBefore, e);
             checkpoints.change(epochsBefore);
@@ -170,10 +184,7 @@ public final class LogWriter {
         if (followsRoll || segments.active() != activeBefore) {
             listAfterRoll();
         }
-        if (unforcedSinceMs < 0) {
-            unforcedSinceMs = context.clock().millis();
-        }
-        if (logEndOffset - durability.forcedUpTo() >= config.flushMessages()) {
+        if (mustForce) {
             force();
         }
     }
@@ -291,6 +302,8 @@ public final class LogWriter {
             if (logEndOffset > endBefore) {
                 durability.truncatedTo(endBefore);
                 segments.truncateTo(endBefore);
+                segments.active().force();
+                context.files().forceDirectory(folder.path());
                 folder.deleteSnapshotsBeyond(endBefore);
                 logEndOffset = endBefore;
             }
@@ -338,6 +351,7 @@ public final class LogWriter {
             throw new IOException(folder.path() + ": the log must be reopened after an earlier failure", broken);
         }
         durability.requireIntact();
+        forcing.requireIntact();
     }
 
     public boolean isIntact() {
@@ -390,19 +404,14 @@ public final class LogWriter {
         try {
             checkpoints.beforeForce();
             durability.force(segments.array(), logEndOffset);
-            unforcedSinceMs = -1;
-            context.meters().forces.increment();
         } catch (IOException e) {
             broken = e;
             throw e;
         }
     }
 
-    /** Forces what is written: at once if {@code flush.ms} has passed, otherwise in the background. */
+    /** Forces what is written, in the background. */
     public void flush(LogConfig config, long nowMs) throws IOException {
-        if (unforcedSinceMs >= 0 && nowMs - unforcedSinceMs >= config.flushMs()) {
-            force();
-        }
         if (config.flushMs() >= LISTING_INTERVAL_MS || nowMs >= nextListingMs) {
             nextListingMs = nowMs + LISTING_INTERVAL_MS;
             listInBackground();
@@ -420,6 +429,7 @@ public final class LogWriter {
         long end = kept.isEmpty()
                 ? Math.min(offset, segments.array()[0].baseOffset())
                 : Math.min(offset, kept.get(kept.size() - 1).endOffset());
+        forcing.restartAt(end);
         checkpoints.beforeCut(end);
         Truncation truncation = new Truncation(context.files(), folder.path(), end);
         boolean mayEndInGap = !kept.isEmpty() && !kept.get(kept.size() - 1).isDense();
@@ -435,11 +445,15 @@ public final class LogWriter {
         // What was cut must not come back after a power loss and be taken for what was written in its place.
         segments.active().force();
         truncation.end();
+        if (logEndOffset != end) {
+            forcing.restartAt(logEndOffset);
+        }
         replay(logStartOffset);
     }
 
     /** Continues a log without visible records at a later offset. See {@link io.sluice.log.PartitionLog#restartAt}. */
     public void restartAt(long offset, int epochBefore) throws IOException {
+        forcing.restartAt(offset);
         if (epochBefore < 0) {
             // The last epoch here may be higher than those of the records to come, which would then be taken for it.
             folder.deleteEpochs();
@@ -472,6 +486,8 @@ public final class LogWriter {
         } catch (DiskFullException full) {
             LOG.debug("{}: no space for the recovery point; it is written with the next flush", folder.path());
         }
+        durability.continuesAt(offset);
+        forcing.restartAt(offset);
         continueWith(Replay.run(context, folder, List.of(), offset, offset, epochs));
     }
 
@@ -490,6 +506,7 @@ public final class LogWriter {
     /** The background leaves the folder alone from now on. */
     public void release() {
         durability.close();
+        forcing.close(broken == null);
     }
 
     private void storeAll() throws IOException {

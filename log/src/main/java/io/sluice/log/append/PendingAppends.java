@@ -13,6 +13,7 @@ public final class PendingAppends {
 
     private ByteBuffer[] buffers = new ByteBuffer[FIRST];
     private int[] batchesUpTo = new int[FIRST];
+    private int[] starts = new int[FIRST];
     private boolean[] rollBefore = new boolean[FIRST];
     private int bufferCount;
 
@@ -31,9 +32,11 @@ public final class PendingAppends {
             int capacity = 2 * bufferCount;
             buffers = Arrays.copyOf(buffers, capacity);
             batchesUpTo = Arrays.copyOf(batchesUpTo, capacity);
+            starts = Arrays.copyOf(starts, capacity);
             rollBefore = Arrays.copyOf(rollBefore, capacity);
         }
         buffers[bufferCount] = buffer;
+        starts[bufferCount] = buffer.position();
         rollBefore[bufferCount] = roll;
         bytes += buffer.remaining();
         batchesUpTo[bufferCount] = batchCount;
@@ -73,6 +76,14 @@ public final class PendingAppends {
     /** The buffers themselves: a write moves their positions. */
     public ByteBuffer[] buffers() {
         return buffers;
+    }
+
+    /** Copies all batches, also after they were written. */
+    void copyTo(ByteBuffer target) {
+        for (int i = 0; i < bufferCount; i++) {
+            int length = buffers[i].limit() - starts[i];
+            target.put(target.position(), buffers[i], starts[i], length).position(target.position() + length);
+        }
     }
 
     /** A new segment begins with this buffer. */

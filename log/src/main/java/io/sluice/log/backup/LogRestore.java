@@ -77,7 +77,8 @@ public record LogRestore(int restores, long timeMs, LongPredicate commits) {
                 shared.openSegments(),
                 shared.decompressors(),
                 shared.checkBuffers(),
-                new LogMeters());
+                new LogMeters(),
+                null);
     }
 
     private void copy(BackupReader reader, PartitionObjects objects, PartitionLog log, int appendBytes)

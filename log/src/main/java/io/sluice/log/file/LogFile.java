@@ -18,6 +18,13 @@ public interface LogFile extends Closeable {
     /** The same with one buffer. */
     int append(ByteBuffer buffer) throws IOException;
 
+    /** Writes at a place of the file, which may lie before its end. It does not move the append position. */
+    default void writeFully(ByteBuffer buffer, long position) throws IOException {
+        for (long at = position; buffer.hasRemaining(); ) {
+            at += channel().write(buffer, at);
+        }
+    }
+
     /** Reads at a place of the file; fewer bytes than there is room for, or -1 at the end of the file. */
     int read(ByteBuffer into, long position) throws IOException;
 
@@ -29,7 +36,7 @@ public interface LogFile extends Closeable {
     /** Returns when what is written will survive a power loss. */
     void force() throws IOException;
 
-    /** The channel for {@code sendfile}: read only, by position only. */
+    /** The channel for {@code sendfile}. Use it by position only. */
     FileChannel channel();
 
     /**

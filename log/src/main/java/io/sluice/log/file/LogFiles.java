@@ -44,6 +44,11 @@ public interface LogFiles {
     /** A small file's whole content; null if there is no such file. */
     ByteBuffer readWhole(Path file) throws IOException;
 
+    /** Whether a folder is there. Override it if a folder can be there without files. */
+    default boolean exists(Path folder) throws IOException {
+        return !list(folder).isEmpty();
+    }
+
     /** Makes a folder and its parents; nothing happens if it is there. */
     void makeDirectories(Path folder) throws IOException;
 

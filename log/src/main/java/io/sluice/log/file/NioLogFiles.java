@@ -91,6 +91,11 @@ public final class NioLogFiles implements LogFiles {
     }
 
     @Override
+    public boolean exists(Path folder) {
+        return !Files.notExists(folder);
+    }
+
+    @Override
     public void makeDirectories(Path folder) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try {
@@ -170,6 +175,13 @@ public final class NioLogFiles implements LogFiles {
         public int append(ByteBuffer buffer) throws IOException {
             beforeAppend();
             return write(path, () -> channel.write(buffer));
+        }
+
+        @Override
+        public void writeFully(ByteBuffer buffer, long position) throws IOException {
+            for (int first = buffer.position(); buffer.hasRemaining(); ) {
+                write(path, () -> channel.write(buffer, position + buffer.position() - first));
+            }
         }
 
         private void beforeAppend() throws IOException {

@@ -3,9 +3,11 @@ package io.sluice.log.recovery;
 
 import io.sluice.log.epoch.LeaderEpochHistory;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,12 +37,16 @@ public final class Checkpoints {
 
     private boolean savedAsExact;
 
+    /** Whether the file was replaced since {@link #forceFile} has last run. */
+    private final AtomicBoolean fileReplaced;
+
     public Checkpoints(LogFolder folder, Executor background, Recovered recovered) {
         this.background = background;
         this.folder = folder;
         this.epochs = recovered.epochs();
         this.epochsUnsaved = recovered.epochsUnsaved();
         this.epochsUnforced = epochsUnsaved;
+        this.fileReplaced = new AtomicBoolean(!recovered.cleanStop());
         this.recoveryPoint = recovered.recoveryPoint();
         this.marked = recovered.cleanStop();
         this.savedAsExact = recovered.epochsExact();
@@ -94,6 +100,7 @@ public final class Checkpoints {
         } else {
             target.writeEpochs(epochs, durable);
         }
+        fileReplaced.set(true);
         savedAsExact = isExact();
         epochsUnsaved = false;
     }
@@ -103,6 +110,17 @@ public final class Checkpoints {
         if (epochsUnforced && folder.hasEpochs()) {
             folder.forceEpochs();
             epochsUnforced = epochsUnsaved;
+        }
+    }
+
+    /** Like {@link #beforeForce}, for a thread that is not the writer's. */
+    void forceFile() throws IOException {
+        if (fileReplaced.getAndSet(false)) {
+            try {
+                folder.forceEpochs();
+            } catch (NoSuchFileException none) {
+                // Without the file, recovery learns the epochs from the batches.
+            }
         }
     }
 

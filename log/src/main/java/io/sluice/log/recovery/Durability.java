@@ -4,6 +4,7 @@ package io.sluice.log.recovery;
 import io.sluice.log.LogContext;
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.OffsetOutOfRangeException;
+import io.sluice.log.journal.JournaledLog;
 import io.sluice.log.segment.Extent;
 import io.sluice.log.segment.Segment;
 import io.sluice.log.segment.SegmentList;
@@ -109,20 +110,39 @@ public final class Durability {
         forceSegments(unforced(segments), logEndOffset, cuts);
     }
 
+    /** The result forces what is written by now, with its epochs. Planning costs next to nothing, so every write may do it. */
+    public JournaledLog.Force planForce(Segment[] segments, long logEndOffset) {
+        int cutsNow = cuts;
+        return () -> {
+            synchronized (forcing) {
+                try {
+                    checkpoints.forceFile();
+                } catch (IOException e) {
+                    failure = e;
+                }
+                forceSegments(unforced(segments), logEndOffset, cutsNow);
+            }
+        };
+    }
+
+    /** Everything below this offset is on disk, or a task will force it. */
+    public long scheduledUpTo() {
+        return Math.max(scheduledUpTo, forcedUpTo);
+    }
+
     /** Forces everything that is written by now, soon. */
     public void forceInBackground(Segment[] segments, long logEndOffset) {
         if (logEndOffset <= scheduledUpTo) {
             return;
         }
         scheduledUpTo = logEndOffset;
-        List<Segment> unforced = unforced(segments);
-        int cutsNow = cuts;
+        JournaledLog.Force force = planForce(segments, logEndOffset);
         try {
             context.background().execute(() -> {
                 try {
-                    forceSegments(unforced, logEndOffset, cutsNow);
+                    force.run();
                 } catch (IOException e) {
-                    failure = e;
+                    LOG.debug("{}: the writer learns of this failure with its next call", folder, e);
                 }
             });
         } catch (RejectedExecutionException e) {
@@ -151,13 +171,7 @@ public final class Durability {
         long upTo = extents.isEmpty() ? 0 : logEndOffset;
         int cutsNow = cuts;
         return () -> {
-            try {
-                forceSegments(unforced, upTo, cutsNow);
-            } catch (IOException e) {
-                failure = e;
-                throw e;
-            }
-            requireIntact();
+            forceSegments(unforced, upTo, cutsNow);
             writeList(number, content, replaces, forceEpochs);
         };
     }
@@ -273,20 +287,21 @@ public final class Durability {
         return unforced;
     }
 
+    /** A failure is final, because the next attempt could succeed for pages that the kernel has dropped. */
     private void forceSegments(List<Segment> segments, long upTo, int cutsBefore) throws IOException {
         synchronized (forcing) {
-            for (Segment segment : segments) {
-                try {
-                    segment.force();
-                } catch (OffsetOutOfRangeException e) {
-                    // Deleted meanwhile, or replaced by compaction, which forces what it writes: nothing to do.
-                } catch (LogCorruptException missingFile) {
-                    // The list will name it, so that a check or the next start finds the damage.
+            requireIntact();
+            try {
+                for (Segment segment : segments) {
+                    force(segment);
                 }
-            }
-            if (entriesUnforced) {
-                entriesUnforced = false;
-                forceEntries();
+                if (entriesUnforced) {
+                    entriesUnforced = false;
+                    forceEntries();
+                }
+            } catch (IOException e) {
+                failure = e;
+                throw e;
             }
             if (cuts == cutsBefore) {
                 forcedUpTo = Math.max(forcedUpTo, upTo);
@@ -294,12 +309,30 @@ public final class Durability {
         }
     }
 
-    /** The folder and its topic's may be new, too. */
+    private void force(Segment segment) throws IOException {
+        try {
+            segment.force();
+            context.meters().forces.increment();
+        } catch (OffsetOutOfRangeException e) {
+            // Deleted meanwhile, or replaced by compaction, which forces what it writes: nothing to do.
+        } catch (LogCorruptException missingFile) {
+            // The list will name it, so that a check or the next start finds the damage.
+        }
+    }
+
+    /** The folder and its topic's may be new, too. A journal has forced those. */
     private void forceEntries() throws IOException {
         Path entered = folder;
-        for (int level = 0; level < LEVELS && entered != null; level++) {
+        for (int level = 0; level < (context.journal() == null ? LEVELS : 1) && entered != null; level++) {
             context.files().forceDirectory(entered);
             entered = entered.getParent();
+        }
+    }
+
+    /** The log is empty, and its start at this offset is on disk. */
+    public void continuesAt(long offset) {
+        synchronized (forcing) {
+            forcedUpTo = offset;
         }
     }
 

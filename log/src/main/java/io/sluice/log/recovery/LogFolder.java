@@ -119,7 +119,7 @@ public final class LogFolder {
     LeaderEpochHistory readEpochs() throws IOException {
         Path file = folder.resolve(EPOCHS);
         ByteBuffer content = files.readWhole(file);
-        if (content == null) {
+        if (isUnwritten(content)) {
             return null;
         }
         try {
@@ -178,7 +178,7 @@ public final class LogFolder {
         for (long offset : snapshots().headSet(upTo, true).descendingSet()) {
             Path file = folder.resolve(SegmentFiles.name(offset, SNAPSHOT_ENDING));
             ByteBuffer content = files.readWhole(file);
-            if (content != null) {
+            if (!isUnwritten(content)) {
                 try {
                     return ProducerSnapshot.decode(content, file.toString());
                 } catch (LogCorruptException e) {
@@ -257,7 +257,7 @@ public final class LogFolder {
 
     private long[] readValues(String name, int count) throws IOException {
         ByteBuffer in = files.readWhole(folder.resolve(name));
-        if (in == null) {
+        if (isUnwritten(in)) {
             return null;
         }
         if (in.remaining() != HEADER_BYTES + Long.BYTES * count
@@ -270,6 +270,11 @@ public final class LogFolder {
         long[] values = new long[count];
         in.position(HEADER_BYTES).asLongBuffer().get(values);
         return values;
+    }
+
+    /** A power loss often leaves an unforced file empty, which is not worth a warning. */
+    private static boolean isUnwritten(ByteBuffer content) {
+        return content == null || !content.hasRemaining();
     }
 
     private void writeValues(String name, boolean durable, long... values) throws IOException {

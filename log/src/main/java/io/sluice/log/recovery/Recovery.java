@@ -5,6 +5,7 @@ import io.sluice.log.LogContext;
 import io.sluice.log.epoch.LeaderEpochHistory;
 import io.sluice.log.file.LogFile;
 import io.sluice.log.file.LogFiles;
+import io.sluice.log.journal.Redo;
 import io.sluice.log.segment.Extent;
 import io.sluice.log.segment.Findings;
 import io.sluice.log.segment.Hole;
@@ -61,7 +62,11 @@ public final class Recovery {
     private boolean gapsAreTears;
     private boolean mayHaveLostEnd;
 
-    private Recovery(LogContext context, Path path) {
+    /** See {@link Redo#forcedOffset}. */
+    private final long forcedOffset;
+
+    private Recovery(LogContext context, Path path, long forcedOffset) {
+        this.forcedOffset = forcedOffset;
         this.context = context;
         this.files = context.files();
         this.path = path;
@@ -72,10 +77,12 @@ public final class Recovery {
      * Opens a folder, or makes it.
      *
      * @param compacted whether the topic is compacted, so that an earlier version may have left unlisted gaps between its segments
+     * @param forcedOffset see {@link Redo#forcedOffset}. The log ends at the first flaw beyond it, and loses nothing by that
      */
-    public static Recovered recover(LogContext context, Path path, boolean compacted) throws IOException {
+    public static Recovered recover(LogContext context, Path path, boolean compacted, long forcedOffset)
+            throws IOException {
         List<LogFiles.Entry> entries = context.files().list(path);
-        Recovery recovery = new Recovery(context, path);
+        Recovery recovery = new Recovery(context, path, forcedOffset);
         return entries.isEmpty() ? recovery.create() : recovery.run(entries, compacted);
     }
 
@@ -83,7 +90,19 @@ public final class Recovery {
         files.makeDirectories(path);
         Replay.Result replay = Replay.run(context, folder, List.of(), 0, 0, epochs);
         return new Recovered(
-                List.of(), 0, 0, -1, 0, false, epochs, false, false, replay, TierFile.NONE, List.of(), false);
+                List.of(),
+                0,
+                0,
+                -1,
+                0,
+                false,
+                epochs,
+                false,
+                false,
+                replay,
+                TierFile.NONE,
+                List.of(),
+                forcedOffset > 0);
     }
 
     private Recovered run(List<LogFiles.Entry> entries, boolean compacted) throws IOException {
@@ -118,6 +137,7 @@ public final class Recovery {
         if (!clean) {
             judgeEnd(stop);
             folder.deleteSnapshotsBeyond(endOffset);
+            UnforcedTail.rewrite(segments, journaledFrom());
         }
         boolean rebuilds = stored == null || beginsTooLate(stored);
         if (rebuilds) {
@@ -157,8 +177,10 @@ public final class Recovery {
 
     private void judgeEnd(LogFolder.CleanStop stop) {
         // The epochs are stored with the first batch, so a segment has existed.
-        mayHaveLostEnd |= recoveryPoint > endOffset || (logs.isEmpty() && endOffset == 0 && epochs.lastEpoch() >= 0);
+        boolean lostSegments = logs.isEmpty() && endOffset == 0 && epochs.lastEpoch() >= 0;
+        mayHaveLostEnd |= recoveryPoint > endOffset || (lostSegments && forcedOffset == Redo.UNKNOWN);
         mayHaveLostEnd &= stop == null || stop.logEndOffset() != endOffset;
+        mayHaveLostEnd |= forcedOffset > endOffset;
         if (mayHaveLostEnd) {
             LOG.warn(
                     "{}: records from offset {} on may be lost; unless another replica has them, their offsets are used again",
@@ -260,6 +282,10 @@ public final class Recovery {
         FoundSegment log = logs.get(i);
         boolean last = i == logs.size() - 1;
         Findings found = inspect(log, limit, log.isSuspicious() ? 0 : recoveryPoint);
+        if (cutUnforced(i, found, limit)) {
+            scan(i, Long.MAX_VALUE);
+            return;
+        }
         List<Hole> holes = new ArrayList<>(found.holes());
         Hole tail = holes.stream()
                 .filter(hole -> hole.end() == log.sizeBytes())
@@ -291,6 +317,39 @@ public final class Recovery {
         long fingerprint = found.agreesWith(epochs::epochAt) ? found.fingerprint() : Extent.UNKNOWN;
         add(new Extent(log.baseOffset(), end, log.sizeBytes(), fingerprint, false))
                 .adopt(found, holes);
+    }
+
+    /** From this offset on, the journal has every acknowledged record that a power loss can take from the segments. */
+    private long journaledFrom() {
+        return forcedOffset == Redo.UNKNOWN ? Long.MAX_VALUE : Math.max(forcedOffset, recoveryPoint);
+    }
+
+    /** A power loss can take any unforced page or segment, so intact batches after the first flaw prove nothing. */
+    private boolean cutUnforced(int i, Findings found, long limit) throws IOException {
+        FoundSegment log = logs.get(i);
+        Hole flaw = found.holes().stream()
+                .filter(hole -> hole.from() >= journaledFrom()
+                        && hole.start() >= log.listed().sizeBytes())
+                .findFirst()
+                .orElse(null);
+        long end = Math.max(found.endOffset(), log.listed().endOffset());
+        boolean endsEarly = limit != Long.MAX_VALUE && end < limit && end >= journaledFrom();
+        if (!log.mayHaveGrown() || (flaw == null && !endsEarly)) {
+            return false;
+        }
+        LOG.debug("{}: the unforced end of {} is torn", path, SegmentFiles.log(log.baseOffset()));
+        while (logs.size() > i + 1) {
+            deleteLast();
+        }
+        if (flaw != null) {
+            shorten(i, flaw.start());
+        }
+        return true;
+    }
+
+    private void deleteLast() throws IOException {
+        SegmentFiles.delete(files, path, logs.remove(logs.size() - 1).baseOffset(), "");
+        files.forceDirectory(path);
     }
 
     private Findings inspect(FoundSegment log, long limit, long quickBelow) throws IOException {
@@ -389,7 +448,12 @@ public final class Recovery {
                 sizeBytes,
                 end,
                 cause);
-        try (LogFile open = files.open(file)) {
+        shorten(i, sizeBytes);
+    }
+
+    private void shorten(int i, int sizeBytes) throws IOException {
+        FoundSegment log = logs.get(i);
+        try (LogFile open = files.open(fileOf(log.baseOffset()))) {
             open.truncate(sizeBytes);
             // The next power loss would otherwise bring the bytes back, behind whatever is appended meanwhile.
             open.force();

@@ -257,7 +257,12 @@ public final class Segment {
             }
         } catch (IOException e) {
             try {
+                boolean hasGrown = open.file().size() > sizeBytes;
                 open.file().truncate(sizeBytes);
+                if (hasGrown) {
+                    // A power loss must not bring these batches back in the place of those that follow.
+                    open.file().force();
+                }
             } catch (IOException again) {
                 e.addSuppressed(again);
             }

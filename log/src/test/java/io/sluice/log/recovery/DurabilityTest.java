@@ -68,16 +68,14 @@ class DurabilityTest {
         assertThat(operations).contains(FORCE);
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {999, 1_000})
-    void recordsAreForcedOnceFlushMsHasPassed(long ageMs) throws IOException {
-        PartitionLog log = withTwoRecords(new TestConfig().flushMs(1_000));
-        files.failOn(operation -> !operations.add(operation));
-        nowMs += ageMs;
+    @Test
+    void flushMessagesForcesInTheBackground() throws IOException {
+        PartitionLog log = withTwoRecords(new TestConfig().flushMessages(2));
+        assertThat(log.forcing().forcedOffset()).isZero();
 
-        log.maintain();
+        background.forEach(Runnable::run);
 
-        assertThat(operations.contains(FORCE)).isEqualTo(ageMs == 1_000);
+        assertThat(log.forcing().forcedOffset()).isEqualTo(2);
     }
 
     private PartitionLog withTwoRecords(TestConfig config) throws IOException {

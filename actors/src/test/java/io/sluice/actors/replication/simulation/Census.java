@@ -18,6 +18,7 @@ final class Census {
     long uncleanElections;
     long takeOvers;
     long confirmations;
+    long blackouts;
 
     Map<String, Long> counts() {
         Map<String, Long> counts = new LinkedHashMap<>();

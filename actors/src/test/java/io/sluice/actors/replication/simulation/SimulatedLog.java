@@ -14,6 +14,7 @@ final class SimulatedLog implements ReplicaLog {
     private LeaderEpochHistory epochs = LeaderEpochHistory.EMPTY;
     private long start;
     private long forced;
+    private boolean forces;
     private SimulatedRecord last;
 
     @Override
@@ -24,6 +25,32 @@ final class SimulatedLog implements ReplicaLog {
     @Override
     public long endOffset() {
         return start + records.size();
+    }
+
+    @Override
+    public boolean forcesEveryWrite() {
+        return forces;
+    }
+
+    @Override
+    public long forcedOffset() {
+        return forced;
+    }
+
+    void forceEveryWrite(boolean on) {
+        if (on || forces) {
+            force();
+        }
+        forces = on;
+    }
+
+    boolean awaitsForce() {
+        return forces && forced < endOffset();
+    }
+
+    /** A force was begun when the log ended here. */
+    void forceUpTo(long offset) {
+        forced = offset;
     }
 
     @Override
@@ -40,6 +67,7 @@ final class SimulatedLog implements ReplicaLog {
     public void truncateTo(long offset) {
         Violation.unless(offset >= start && offset <= endOffset(), "cut at %d of %s", offset, this);
         if (offset < endOffset()) {
+            forced = forces ? offset : forced;
             last = get(offset).before;
         }
         records.subList((int) (offset - start), records.size()).clear();

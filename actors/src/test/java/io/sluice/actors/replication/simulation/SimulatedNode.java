@@ -32,6 +32,9 @@ final class SimulatedNode {
     /** Nothing of the log or the state was lost since the node was last known to have it all. */
     boolean whole;
 
+    /** Whether {@code log.flush} is {@code always}. */
+    boolean forces;
+
     // process
     ReplicaCore core;
     boolean paused;
@@ -76,6 +79,7 @@ final class SimulatedNode {
     void start(ReplicaSet set, int minInsyncReplicas, Mistake mistake) {
         starts++;
         knownSet = set;
+        log.forceEveryWrite(forces);
         boolean isNew = (original && directory == 0) || simulation.expectsBlank(this);
         ReplicaOrigin origin = new ReplicaOrigin(directoryId(), bootId(), isNew, false);
         ReplicaCore.Identity identity = new ReplicaCore.Identity(
@@ -109,11 +113,26 @@ final class SimulatedNode {
     }
 
     void losePower(int arrived, long keptEnd) {
+        boolean loses = !survivesPowerLoss();
         kill(arrived);
         log.tear(keptEnd);
-        acknowledgedIn = -1;
         boot++;
-        whole = false;
+        if (loses) {
+            acknowledgedIn = -1;
+            whole = false;
+        }
+    }
+
+    boolean survivesPowerLoss() {
+        return forces
+                && onDisk.boot().equals(ReplicaState.NONE)
+                && writing.stream().allMatch(state -> state.boot().equals(ReplicaState.NONE));
+    }
+
+    void changeFlush() {
+        forces = !forces;
+        log.forceEveryWrite(forces);
+        perform(core.flushChanged());
     }
 
     void wipe() {
@@ -147,10 +166,15 @@ final class SimulatedNode {
     // disk
 
     boolean isWriting() {
-        return !writing.isEmpty();
+        return !writing.isEmpty() || log.awaitsForce();
     }
 
     void persistOne() {
+        if (log.awaitsForce() && (writing.isEmpty() || simulation.random(2) == 0)) {
+            log.forceUpTo(log.endOffset() - simulation.random((int) (log.endOffset() - log.forced())));
+            perform(core.forced());
+            return;
+        }
         ReplicaState state = writing.remove();
         stored(state);
         perform(core.persisted(state));

@@ -56,6 +56,7 @@ class Simulation {
         sets.add(ReplicaSet.first(IntStream.range(0, weather.voters).boxed().toList()));
         for (int id = 0; id < count; id++) {
             nodes.add(new SimulatedNode(this, id, id < weather.voters));
+            nodes.get(id).forces = weather.kind == Weather.Kind.POWER_CUTS;
         }
     }
 
@@ -144,7 +145,7 @@ class Simulation {
             case GONE -> gone(any(), any());
             case SPREAD -> spread(any());
             case CONFIRM -> confirm(any());
-            case FORCE -> any().log.force();
+            case FORCE -> force(any());
             case DELETE_RECORDS -> deleteRecords(any());
             case DROP -> drop();
             case DUPLICATE -> duplicate();
@@ -163,6 +164,8 @@ class Simulation {
             case REDUCE_SET -> reduceSet(any());
             case PASS_ON -> passOn(any());
             case LEARN_SET -> learnSet(any());
+            case BLACKOUT -> blackout();
+            case CHANGE_FLUSH -> changeFlush(any());
         }
     }
 
@@ -312,8 +315,28 @@ class Simulation {
         }
     }
 
+    private static void force(SimulatedNode node) {
+        if (!node.forces) {
+            node.log.force();
+        }
+    }
+
+    private void blackout() {
+        if (nodes.stream().allMatch(SimulatedNode::survivesPowerLoss)) {
+            census.blackouts++;
+            nodes.forEach(this::losePower);
+        }
+    }
+
+    private void changeFlush(SimulatedNode node) {
+        if (node.runs()) {
+            trace("%5d %d changes log.flush", step, node.id);
+            node.changeFlush();
+        }
+    }
+
     private void losePower(SimulatedNode node) {
-        if (mayDamage(node)) {
+        if (node.survivesPowerLoss() || mayDamage(node)) {
             long end = node.log.forced() + random.nextInt((int) (node.log.endOffset() - node.log.forced()) + 1);
             trace("%5d %d loses power, and its log from %d on", step, node.id, end);
             node.losePower(random.nextInt(3), end);

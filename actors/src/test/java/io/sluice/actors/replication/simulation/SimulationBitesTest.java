@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * A simulation that finds nothing must be able to find something: each known mistake shows within a bounded number of runs. Those left out are too rare for that:
- * see {@link WipedReplicaTest} and {@link LostMajorityTest}.
+ * see {@link WipedReplicaTest}, {@link ForcedSimulationTest} and {@link LostMajorityTest}.
  */
 class SimulationBitesTest {
     /** As many as {@link ReplicationSimulationTest} runs, so that it would find each mistake too. */
@@ -29,6 +29,7 @@ class SimulationBitesTest {
             mode = EnumSource.Mode.EXCLUDE,
             names = {
                 "NONE",
+                "COUNTS_UNFORCED_RECORDS",
                 "DOES_NOT_CONFIRM_PROMISES",
                 "IGNORES_COPIES_WITHOUT_A_VOTE",
                 "BELIEVES_THE_STATE_OF_A_TORN_LOG"

@@ -38,7 +38,9 @@ final class Weather {
         CHANGE_SET,
         REDUCE_SET,
         PASS_ON,
-        LEARN_SET
+        LEARN_SET,
+        BLACKOUT,
+        CHANGE_FLUSH
     }
 
     /** What a run is mostly about: some mistakes show only where there is a lot of one kind of trouble. */
@@ -48,7 +50,8 @@ final class Weather {
         CHANGING_SETS,
         MISSING_REPLICAS,
         CHANGING_VOTERS,
-        LOST_MAJORITIES;
+        LOST_MAJORITIES,
+        POWER_CUTS;
 
         static Kind of(int tenth) {
             return tenth < 5 ? ANY : tenth < 6 ? WIPED_DISKS : tenth < 8 ? CHANGING_SETS : MISSING_REPLICAS;
@@ -76,6 +79,7 @@ final class Weather {
         this.kind = kind;
         voters = switch (kind) {
             case MISSING_REPLICAS -> 2 + random.nextInt(3);
+            case POWER_CUTS -> 1 + random.nextInt(5);
             case CHANGING_VOTERS -> random.nextBoolean() ? 1 : 3;
             default -> random.nextInt(5) < 3 ? 3 : random.nextInt(4) == 0 ? 4 : 5;
         };
@@ -138,6 +142,13 @@ final class Weather {
         } else if (kind == Kind.LOST_MAJORITIES) {
             set(weights, Event.POWER_LOSS, 2 + random.nextInt(10));
             set(weights, Event.FOLLOW, 60);
+        } else if (kind == Kind.POWER_CUTS) {
+            set(weights, Event.POWER_LOSS, random.nextInt(30));
+            set(weights, Event.BLACKOUT, 1 + random.nextInt(8));
+            set(weights, Event.CHANGE_FLUSH, sometimes(random, 20));
+            set(weights, Event.REDUCE_SET, sometimes(random, 40));
+            set(weights, Event.CHANGE_SET, sometimes(random, 40));
+            set(weights, Event.LEARN_SET, 50);
         } else if (membership) {
             set(weights, Event.CHANGE_SET, 20 + random.nextInt(60));
             set(weights, Event.LEARN_SET, 2 + random.nextInt(1 << random.nextInt(8)));
