@@ -164,7 +164,7 @@ metadata:
     app.kubernetes.io/version: "0.1.0"
   annotations:
     # Tells the next upgrade whether it restarts the pods.
-    checksum/pod: "3057a775823e3e26ad8e3688e2aa7be8981331b3ac1150f467d032928f2fbcf0"
+    checksum/pod: "795a85adf45f80c2c990de935f558d93e480880c67d4fe70a031489bbfa3b136"
 spec:
   serviceName: sluice-nodes
   replicas: 3

@@ -134,7 +134,7 @@ metadata:
     app.kubernetes.io/version: "0.1.0"
   annotations:
     # Tells the next upgrade whether it restarts the pods.
-    checksum/pod: "61178e4addb73f23518090e4774e7452479fa92206996f63e1e687306f02681e"
+    checksum/pod: "721039edca18f655090c0371e79467a09099d5cd5d88388fed5ef6b4484fe89e"
 spec:
   serviceName: sluice-nodes
   replicas: 3

@@ -107,6 +107,8 @@ async function create(page) {
     await page.keyboard.type('greetings');
     await tabTo(page, '[name=partitions]');
     await page.keyboard.type('2');
+    await tabTo(page, 'dialog [name=replicas]');
+    await page.keyboard.type('1');
     await tabTo(page, '[name="retention.ms"]');
     await page.keyboard.type('1 hour');
     await tabTo(page, 'dialog button.main');

@@ -138,7 +138,7 @@ const MINUTE_MS = 60_000;
 async function resting(page) {
   const began = Math.floor(Date.now() / MINUTE_MS) * MINUTE_MS - 30 * MINUTE_MS;
   const sent = Array.from({ length: RESTING }, (_, i) => ({ key: `k${i}`, value: `GET /page/${i} HTTP/1.1`, partition: i < RESTING - 10 ? i % 2 : 0, timestamp: began + i * SECOND_MS }));
-  await rest('POST', '/v1/topics', { name: 'resting', partitions: 2 });
+  await rest('POST', '/v1/topics', { name: 'resting', partitions: 2, replicas: 1 });
   await rest('POST', '/v1/topics/resting/records', sent);
   const values = () => cells(page, 5);
   const numbers = async () => (await values()).map((value) => Number(/\/page\/(\d+)/.exec(value)?.[1]));

@@ -8,7 +8,7 @@ const SIZE = '600 KiB local of 1.8 MiB';
 
 /** Three segments, of which two are uploaded and leave the disk. @param {any} page */
 async function tiered(page) {
-  await rest('POST', '/v1/topics', { name: 'archive', partitions: 1, configs: { 'remote.storage.enable': true, 'segment.bytes': 1_048_576, 'local.retention.bytes': 1 } });
+  await rest('POST', '/v1/topics', { name: 'archive', partitions: 1, replicas: 1, configs: { 'remote.storage.enable': true, 'segment.bytes': 1_048_576, 'local.retention.bytes': 1 } });
   for (let i = 0; i < 3; i++) await eventually(() => rest('POST', '/v1/topics/archive/records', [{ value: 'v'.repeat(600 * 1_024) }]));
   /** The last texts of what matches. @param {string} selector @param {string[]} wanted */
   const endsWith = (selector, wanted) => eventually(async () => assert.deepStrictEqual((await page.locator(selector).allTextContents()).slice(-wanted.length), wanted));

@@ -21,7 +21,7 @@ function long(number) {
 
 /** @param {any} page */
 async function views(page) {
-  await rest('POST', '/v1/topics', { name: 'sales', partitions: 1 });
+  await rest('POST', '/v1/topics', { name: 'sales', partitions: 1, replicas: 1 });
   await eventually(() => rest('POST', '/v1/topics/sales/records', SALES.map((value, i) => ({ keyBase64: long(4711 + i), value, headers: { [LONG_HEADER]: 'java.lang.Exception' } }))));
   /** The cells from the key on. @param {string[][]} wanted */
   const shows = (wanted) => eventually(async () => assert.deepStrictEqual(
