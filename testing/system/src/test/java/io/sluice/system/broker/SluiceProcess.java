@@ -2,6 +2,7 @@
 package io.sluice.system.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.sluice.testing.Checkout;
 import io.sluice.testing.QuickJvm;
@@ -255,6 +256,13 @@ public final class SluiceProcess implements Broker {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);
         }
+    }
+
+    /** Waits until SIGSTOP has taken effect. */
+    public void awaitPaused() {
+        Path status = Path.of("/proc", Long.toString(pid()), "status");
+        await("the process is paused").pollDelay(Duration.ZERO).until(() -> Files.readString(status)
+                .contains("State:\tT"));
     }
 
     /** Resident memory in bytes, as the kernel counts it. */

@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -161,6 +162,11 @@ public final class TestCluster implements AutoCloseable {
             return this;
         }
 
+        /** Puts all nodes on 127.0.0.1, for a test that cuts no link. */
+        public Builder onLoopback() {
+            return links(Network.Kind.LOOPBACK);
+        }
+
         /** How links are made; the best way by default. */
         Builder links(Network.Kind kind) {
             this.links = kind;
@@ -258,6 +264,14 @@ public final class TestCluster implements AutoCloseable {
                         .filteredOn(node -> !node.isReady())
                         .map(node -> node + ": " + node.health())
                         .isEmpty());
+    }
+
+    /** Cuts the power of nodes with {@link TestNode#useLoopDisk}, all in the same moment. They lose what they have not forced, and stay down. */
+    public void cutPower(List<TestNode> victims) {
+        var words = new ArrayList<>(List.of("kill", "-STOP"));
+        victims.forEach(node -> words.add(Long.toString(node.current().pid())));
+        Shell.run(words.toArray(String[]::new));
+        victims.forEach(TestNode::losePower);
     }
 
     /** Whether links can be cut. */

@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -57,6 +56,7 @@ public final class TestNode {
     private UUID boot = UUID.randomUUID();
     private SlowDisk slowDisk;
     private Optional<MemoryDisk> memoryDisk = Optional.empty();
+    private Optional<LoopDisk> loopDisk = Optional.empty();
     private Path program;
     private List<ScheduledFuture<?>> pulse = List.of();
     private boolean paused;
@@ -106,7 +106,10 @@ public final class TestNode {
 
     /** Where its data is. */
     public Path data() {
-        return memoryDisk.map(MemoryDisk::data).orElseGet(this::dataInFolder);
+        return memoryDisk
+                .map(MemoryDisk::data)
+                .or(() -> loopDisk.map(LoopDisk::data))
+                .orElseGet(this::dataInFolder);
     }
 
     private Path dataInFolder() {
@@ -287,12 +290,12 @@ public final class TestNode {
 
     /** Whether its disk can be slowed down here. */
     public boolean canSlowDisk() {
-        return memoryDisk.isEmpty() && SlowDisk.available(folder);
+        return memoryDisk.isEmpty() && SlowDisk.available(data().getParent());
     }
 
     /** Lets its disk take few writes a second. */
     public void slowDownDisk() {
-        slowDisk = SlowDisk.of(current().pid(), folder, SLOW_DISK_WRITES_A_SECOND);
+        slowDisk = SlowDisk.of(current().pid(), data().getParent(), SLOW_DISK_WRITES_A_SECOND);
     }
 
     /** Gives it a disk that can be filled but not slowed down, if this user may mount one. Call this before its first start. */
@@ -314,10 +317,31 @@ public final class TestNode {
         memoryDisk.ifPresent(MemoryDisk::free);
     }
 
-    /** Moves its data from memory to the cluster's folder. */
+    /** Gives it a disk for {@link TestCluster#cutPower}, if this machine can mount one. Call this before its first start. */
+    public void useLoopDisk() {
+        loopDisk = LoopDisk.mount(folder.resolve("disk-" + id + ".ext4"));
+    }
+
+    /** Whether {@link TestCluster#cutPower} works. */
+    public boolean canLosePower() {
+        return loopDisk.isPresent();
+    }
+
+    /** Cuts the power of its disk, kills it, and prepares the next boot. It must be paused, so that it cannot react to the failing disk. */
+    synchronized void losePower() {
+        current().awaitPaused();
+        loopDisk.orElseThrow().cutPower();
+        kill();
+        loopDisk.orElseThrow().restorePower();
+        boot = UUID.randomUUID();
+    }
+
+    /** Moves its data from its own disk to the cluster's folder. */
     void unmountDisk() {
         memoryDisk.ifPresent(disk -> disk.unmount(dataInFolder()));
         memoryDisk = Optional.empty();
+        loopDisk.ifPresent(disk -> disk.unmount(dataInFolder()));
+        loopDisk = Optional.empty();
     }
 
     /** Ends pauses and slowness of any kind. */
@@ -339,13 +363,6 @@ public final class TestNode {
     public void wipe() {
         assertThat(isRunning()).as("node %d runs", id).isFalse();
         Folders.delete(data());
-    }
-
-    /** A power loss: the ends of files that were not forced are gone, and the kernel runs anew. It must not run. */
-    public void loseTail(Random random) {
-        assertThat(isRunning()).as("node %d runs", id).isFalse();
-        LostTail.of(data(), random);
-        boot = UUID.randomUUID();
     }
 
     /** The replicas that its state file knows. */

@@ -67,9 +67,9 @@ public final class FaultInjector {
                 victim.kill();
                 victim.wipe();
             }
-            case LOSE_TAIL -> {
-                victim.kill();
-                victim.loseTail(random);
+            case POWER_CUT -> {
+                cluster.makeWhole(); // After an earlier fault, the node may have ended by itself.
+                cluster.cutPower(List.of(victim));
             }
             case CHANGE_BYTES, LOSE_SEGMENTS, SHORTEN_SEGMENTS, KILL_DURING_REPAIR -> damage(kind, victim);
             case STORE_DOWN -> disturbStore(FaultyS3.Condition.DOWN);

@@ -22,7 +22,7 @@ public enum FaultKind {
     MUTE("the other nodes don't hear {0}"),
     DEAF("{0} does not hear the other nodes"),
     WIPE("kill -9 of {0}, and its disk is empty"),
-    LOSE_TAIL("power loss at {0}"),
+    POWER_CUT("power cut at {0}"),
     CHANGE_BYTES("bytes change in segments of {0} while it runs"),
     LOSE_SEGMENTS("SIGTERM to {0}, and segments are gone"),
     SHORTEN_SEGMENTS("SIGTERM to {0}, and segments are shortened"),
@@ -48,6 +48,7 @@ public enum FaultKind {
         return switch (this) {
             case SLOW_DISK -> node.canSlowDisk();
             case DISK_FULL -> node.canFillDisk();
+            case POWER_CUT -> node.canLosePower();
             default -> true;
         };
     }
@@ -61,7 +62,7 @@ public enum FaultKind {
 
     /** Whether replicas lose data, so that nothing of the kind may happen to another node until they are whole again. */
     public boolean damages() {
-        return this == WIPE || this == LOSE_TAIL || needsRepair();
+        return this == WIPE || needsRepair();
     }
 
     boolean needsRepair() {

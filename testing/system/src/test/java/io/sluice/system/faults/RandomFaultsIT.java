@@ -52,8 +52,9 @@ class RandomFaultsIT {
                 .set("sluice.tier.s3.timeout.ms", 2_000) // a slow store misses some deadlines
                 .set("transaction.state.log.num.partitions", 6)
                 .set("offsets.topic.num.partitions", 6));
-        // Disks in memory can run full. The last node keeps a real one, which can be slow.
+        // Disks in memory can run full. The last node gets an ext4, which can be slow or lose power.
         cluster.nodes().subList(0, nodes - 1).forEach(TestNode::useMemoryDisk);
+        cluster.node(nodes).useLoopDisk();
         cluster.start();
         int replication = Math.min(3, nodes);
         var options = new Workload.Options(cluster.bootstrap(), TOPIC, 6, replication, Math.min(2, replication), seed);
@@ -82,7 +83,7 @@ class RandomFaultsIT {
                     .allMatch(time -> time.compareTo(STABLE_WITHIN) <= 0);
             // Last, so that a machine without root still runs the other faults.
             Requirement.check(
-                    "root and cgroup v1 for " + faults.impossible(),
+                    "root, loop devices and cgroup v1 for " + faults.impossible(),
                     faults.impossible().isEmpty());
         }
     }

@@ -57,6 +57,9 @@ final class FleetFaults {
         Requirement.check(
                 "cgroup v1 for a slow disk",
                 !kinds.contains(FaultKind.SLOW_DISK) || cluster.node(1).canSlowDisk());
+        Requirement.check(
+                "loop devices for a power cut",
+                !kinds.contains(FaultKind.POWER_CUT) || cluster.node(1).canLosePower());
     }
 
     boolean hasMadeEveryKind() {

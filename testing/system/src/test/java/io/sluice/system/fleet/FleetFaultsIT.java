@@ -8,6 +8,7 @@ import io.sluice.system.broker.JvmOptions;
 import io.sluice.system.clients.Postgres;
 import io.sluice.system.cluster.Clusters;
 import io.sluice.system.cluster.TestCluster;
+import io.sluice.system.cluster.TestNode;
 import io.sluice.system.connect.ConnectNode;
 import io.sluice.testing.Seed;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ class FleetFaultsIT {
         // Given
         ConnectNode.command("connect", "install", "jdbc", "--data", folder.toString())
                 .run("");
-        TestCluster cluster = clusters.start(3, builder -> builder.secured()
+        TestCluster cluster = clusters.make(3, builder -> builder.secured()
                 .withMqtt()
                 .withStore()
                 .withQuickSql()
@@ -53,6 +54,8 @@ class FleetFaultsIT {
                 .set("sluice.backup.pause.max.ms", 20_000)
                 .set("sluice.backup.interval.ms", 90_000)
                 .set("sluice.backup.retention.ms", 300_000));
+        cluster.nodes().forEach(TestNode::useLoopDisk);
+        cluster.start();
         try (var postgres = new Postgres(database, cluster.testHost());
                 var fleet = new Fleet(cluster, postgres, folder)) {
             fleet.start();

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
@@ -38,6 +39,9 @@ public final class Workload implements AutoCloseable {
 
     private static final int TROUBLE_SHOWN = 20;
     private static final int RECORDS_A_SECOND = Integer.getInteger("sluice.rate", 20);
+
+    /** This value of {@link Options} leaves the choice to the cluster. */
+    private static final int DEFAULT = -1;
 
     /** Groups, and how they share their partitions: one all at once, one little by little. */
     private static final Map<String, Class<?>> GROUPS =
@@ -77,6 +81,8 @@ public final class Workload implements AutoCloseable {
     private final List<TransactionalProducer> transactional = new ArrayList<>();
     private final List<Processor> processors = new ArrayList<>();
     private final List<SeekingReader> seekers = new ArrayList<>();
+    private final List<SingleWriter> writers = new ArrayList<>();
+    private final List<SteppingClient> others = new ArrayList<>();
 
     private Workload(Options options) {
         this.options = options;
@@ -108,10 +114,35 @@ public final class Workload implements AutoCloseable {
         return workload;
     }
 
+    /** Starts these clients, transactions, and clients of every other protocol, on a topic with default settings. The nodes must serve MQTT. */
+    public static Workload startAllProtocols(String bootstrap, List<Endpoints> nodes, long seed)
+            throws InterruptedException, ExecutionException {
+        var options = new Options(bootstrap, MqttWriter.TOPIC, 6, DEFAULT, DEFAULT, seed);
+        Workload workload = start(options);
+        workload.startTransactions();
+        workload.startOtherProtocols(nodes);
+        return workload;
+    }
+
+    private void startOtherProtocols(List<Endpoints> nodes) {
+        writers.add(new HttpWriter(options, nodes, recorder));
+        writers.add(new WebSocketWriter(options, nodes, recorder));
+        writers.add(new MqttWriter(options, nodes, recorder));
+        if (nodes.size() == 1) {
+            writers.add(new LeaderAckWriter(options, nodes, recorder));
+        }
+        others.addAll(writers);
+        others.add(new QueueWorker(options, nodes, recorder));
+        others.add(new SchemaRegistrar(options, nodes, recorder));
+        others.forEach(Client::start);
+    }
+
     private static void createTopic(Options options, String name, Map<String, String> more)
             throws InterruptedException, ExecutionException {
         Map<String, String> settings = new HashMap<>(more);
-        settings.put("min.insync.replicas", Integer.toString(options.minInsync()));
+        if (options.minInsync() != DEFAULT) {
+            settings.put("min.insync.replicas", Integer.toString(options.minInsync()));
+        }
         try (Admin admin = admin(options)) {
             var topic = new NewTopic(name, options.partitionCount(), (short) options.replication()).configs(settings);
             admin.createTopics(List.of(topic)).all().get();
@@ -236,6 +267,14 @@ public final class Workload implements AutoCloseable {
         awaitCommitsOf(transactional.stream().map(Client::toString).toList(), within);
     }
 
+    /** Waits until every partition, group, transactional producer and client of another protocol has got a new acknowledgement. */
+    public void awaitAllClients(Duration within) {
+        Stream<String> names =
+                Stream.concat(transactional.stream(), others.stream()).map(Client::toString);
+        awaitCommitsOf(Stream.concat(names, groups().stream()).toList(), within);
+        awaitProgress(within);
+    }
+
     private void awaitCommitsOf(List<String> names, Duration within) {
         Map<String, Long> before = names.stream().collect(Collectors.toMap(name -> name, recorder::commits));
         await(names + " commit")
@@ -273,10 +312,12 @@ public final class Workload implements AutoCloseable {
     public Verdict finish() throws InterruptedException, ExecutionException {
         stop(transactional);
         stop(producers);
+        stop(writers);
         assertNoErrors();
         Map<TopicPartition, Long> ends = readBack(options.topic());
         awaitReaders(ends);
         awaitGroups(ends);
+        verifyOthers();
         stop(clients());
         if (!processors.isEmpty()) {
             awaitStable();
@@ -284,6 +325,15 @@ public final class Workload implements AutoCloseable {
         }
         assertNoErrors();
         return HistoryChecker.check(recorder.history().events());
+    }
+
+    private void verifyOthers() {
+        Set<String> values = recorder.history().events().stream()
+                .filter(Event.ReadBack.class::isInstance)
+                .flatMap(event -> ((Event.ReadBack) event).entries().stream())
+                .map(Event.Entry::value)
+                .collect(Collectors.toSet());
+        others.forEach(client -> client.verify(values));
     }
 
     private static void stop(List<? extends Client> clients) throws InterruptedException {
@@ -367,7 +417,7 @@ public final class Workload implements AutoCloseable {
     }
 
     private List<Client> clients() {
-        return Stream.of(producers, transactional, readers, seekers, members, processors)
+        return Stream.of(producers, transactional, readers, seekers, members, processors, others)
                 .flatMap(List::stream)
                 .map(Client.class::cast)
                 .toList();
