@@ -136,6 +136,11 @@ public interface LogView {
      */
     default void load(long offset, int maxBytes, Bound bound) {}
 
+    /** The same for a reader that asks in advance for each of its reads, so that nothing beyond this one is loaded. */
+    default void loadAhead(long offset, int maxBytes, Bound bound) {
+        load(offset, maxBytes, bound);
+    }
+
     /** Estimates the bytes between {@code offset} and the bound. It does no I/O. */
     long bytesFrom(long offset, Bound bound);
 

@@ -21,6 +21,7 @@ public final class Prefetcher {
     private final Map<Object, CompletableFuture<Void>> unfinished = new HashMap<>();
     private final Queue<Runnable> waiting = new ArrayDeque<>(0);
     private int running;
+    private boolean cancelled;
 
     public Prefetcher(Executor pool) {
         this.pool = pool;
@@ -34,6 +35,20 @@ public final class Prefetcher {
      */
     public synchronized CompletableFuture<Void> load(
             Object reader, LogView view, long offset, int maxBytes, LogView.Bound bound) {
+        CompletableFuture<Void> done = add(reader, () -> view.load(offset, maxBytes, bound));
+        startNext(THREADS_MAX);
+        return done;
+    }
+
+    /** Runs {@link LogView#loadAhead}. Nobody waits for such loads yet, so they share one thread. */
+    public synchronized void loadAhead(Object reader, LogView view, long offset, int maxBytes, LogView.Bound bound) {
+        if (!cancelled) {
+            CompletableFuture<Void> unused = add(reader, () -> view.loadAhead(offset, maxBytes, bound));
+            startNext(1);
+        }
+    }
+
+    private CompletableFuture<Void> add(Object reader, Runnable load) {
         CompletableFuture<Void> earlier = unfinished.get(reader);
         if (earlier != null) {
             return earlier;
@@ -42,18 +57,18 @@ public final class Prefetcher {
         unfinished.put(reader, done);
         waiting.add(() -> {
             try {
-                view.load(offset, maxBytes, bound);
+                load.run();
             } finally {
                 ended(reader);
                 done.complete(null);
             }
         });
-        startNext();
         return done;
     }
 
     /** Drops the loads that have not started, when the connection has ended. */
     public synchronized void cancel() {
+        cancelled = true;
         waiting.clear();
         unfinished.clear();
     }
@@ -61,11 +76,11 @@ public final class Prefetcher {
     private synchronized void ended(Object reader) {
         unfinished.remove(reader);
         running--;
-        startNext();
+        startNext(THREADS_MAX);
     }
 
-    private void startNext() {
-        if (running < THREADS_MAX && !waiting.isEmpty()) {
+    private void startNext(int threadsMax) {
+        if (running < threadsMax && !waiting.isEmpty()) {
             running++;
             pool.execute(waiting.remove());
         }

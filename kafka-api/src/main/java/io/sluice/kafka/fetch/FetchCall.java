@@ -315,12 +315,7 @@ final class FetchCall {
         if (!session.isKept()) {
             session.cancelWaits();
         }
-        reply.send(new FetchResponse(context, handler.services(), session.id(), reads));
-        for (PartitionRead read : reads) {
-            if (read.length() > 0) {
-                reader.readAhead(read);
-            }
-        }
+        reply.send(new FetchResponse(context, handler.services(), session.id(), reader.withReadAhead(reads)));
     }
 
     private void count(PartitionRead read) {

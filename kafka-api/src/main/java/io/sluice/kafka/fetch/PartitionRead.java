@@ -83,6 +83,20 @@ record PartitionRead(
                 preferredReplica);
     }
 
+    PartitionRead withSlice(LogSlice other) {
+        return new PartitionRead(
+                partition,
+                error,
+                highWatermark,
+                lastStableOffset,
+                logStartOffset,
+                other,
+                aborted,
+                diverging,
+                newLeader,
+                preferredReplica);
+    }
+
     /** Whether there is no such partition, as far as this client may know. */
     boolean isOfUnknown() {
         return error == ErrorCode.UNKNOWN_TOPIC_ID

@@ -23,7 +23,6 @@ import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.batch.JumpBatch;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -211,19 +210,9 @@ final class PartitionReader {
         }
     }
 
-    /** Loads what follows the records that were sent, so that the client's next fetch need not wait for the disk. */
-    void readAhead(PartitionRead sent) {
-        FetchPartition partition = sent.partition();
-        LogView view = partition.readFrom.view();
-        try {
-            long next = sent.slice().offsetLimit();
-            if (next < end(view) && !view.isCached(next, partition.maxBytes)) {
-                CompletableFuture<Void> unused =
-                        prefetcher.load(partition.readFrom.partition(), view, next, partition.maxBytes, bound);
-            }
-        } catch (IOException failure) {
-            LOG.debug("could not read ahead in {}; the next fetch meets the failure", partition.key, failure);
-        }
+    /** Returns the reads to send. */
+    List<PartitionRead> withReadAhead(List<PartitionRead> reads) {
+        return ReadAhead.after(reads, prefetcher, bound);
     }
 
     /** KafkaJS would fetch a lone empty batch again and again, so it is sent only at the end of the log. */

@@ -60,7 +60,7 @@ final class SegmentLoader {
     }
 
     /** Waits for the disk. */
-    void load(long offset, int maxBytes, Reader reader) {
+    void load(long offset, int maxBytes, boolean mayLoadMore, Reader reader) {
         try {
             int size = reader.extent().sizeBytes();
             SegmentIndex.Snapshot index = segment.index();
@@ -69,7 +69,7 @@ final class SegmentLoader {
             if (known.end() < end(index, start, maxBytes, size) && known.damage() == null) {
                 long lately = cached.checkedBytes(reader.nowMs());
                 // A slow reader would come back only after the check has expired.
-                boolean continues = known.end() > start && lately > 2L * maxBytes;
+                boolean continues = mayLoadMore && known.end() > start && lately > 2L * maxBytes;
                 long wanted = Math.max((long) READS_AHEAD * maxBytes, lately / PACE_DIVISOR);
                 long ahead = continues ? Math.min(wanted, AHEAD_BYTES_MAX) : 0;
                 check(known.end(), end(index, start, maxBytes + ahead, size), reader);

@@ -356,13 +356,22 @@ public final class SegmentedView implements LogView {
 
     @Override
     public void load(long offset, int maxBytes, Bound bound) {
+        load(offset, maxBytes, bound, true);
+    }
+
+    @Override
+    public void loadAhead(long offset, int maxBytes, Bound bound) {
+        load(offset, maxBytes, bound, false);
+    }
+
+    private void load(long offset, int maxBytes, Bound bound, boolean mayLoadMore) {
         context.meters().coldReads.increment();
         context.meters().coldReadsActive.incrementAndGet();
         try {
             // The read comes first, because other readers rely on the index and the aborts once the bytes are loaded.
             rehearseRead(offset, maxBytes, bound);
             inSegmentsOfRead(offset, (i, segment) -> {
-                loaderOf(i, segment).load(offset, maxBytes, readerOf(i, segment));
+                loaderOf(i, segment).load(offset, maxBytes, mayLoadMore, readerOf(i, segment));
                 return true;
             });
         } finally {

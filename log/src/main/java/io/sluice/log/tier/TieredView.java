@@ -122,6 +122,11 @@ public record TieredView(
     }
 
     @Override
+    public void loadAhead(long offset, int maxBytes, Bound bound) {
+        local.loadAhead(offset, maxBytes, bound);
+    }
+
+    @Override
     public List<AbortedTransaction> abortedTransactions(long from, LogSlice slice) throws IOException {
         TierReader.Place place = from < localStartOffset() && slice.length() > 0 ? locate(from) : null;
         return place == null
