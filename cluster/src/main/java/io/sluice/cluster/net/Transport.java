@@ -1,9 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.net;
 
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
@@ -22,6 +25,15 @@ public enum Transport {
         @Override
         public Class<? extends ServerChannel> serverChannel() {
             return EpollServerSocketChannel.class;
+        }
+
+        @Override
+        public void limitUnsentBytes(Channel connection) {
+            try {
+                connection.config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, UNSENT_BYTES_MAX);
+            } catch (ChannelException unsupported) {
+                // Some sandboxes lack the option, and the connection works without it.
+            }
         }
     },
 
@@ -44,6 +56,8 @@ public enum Transport {
      */
     private static final int EVENT_LOOPS_DEFAULT = 3;
 
+    private static final long UNSENT_BYTES_MAX = 128 << 10;
+
     /** The number of network threads of one protocol. */
     public static int eventLoops(BrokerSettings settings) {
         return settings.networkThreads()
@@ -59,4 +73,10 @@ public enum Transport {
     public abstract IoHandlerFactory handlers();
 
     public abstract Class<? extends ServerChannel> serverChannel();
+
+    /**
+     * Keeps the kernel from queueing megabytes that it can't send yet, which slows large responses. Unlike a small send
+     * buffer, this does not limit the bytes in flight on a long link.
+     */
+    public void limitUnsentBytes(Channel connection) {}
 }

@@ -175,6 +175,7 @@ public final class KafkaListener implements AutoCloseable {
                 .childHandler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
+                        options.transport().limitUnsentBytes(channel);
                         connected(channel, security);
                     }
                 });
