@@ -22,6 +22,11 @@ test('a cluster without a controller', () => {
   assert.deepEqual(found({ cluster: { controller: null } }), ['bad The cluster has no controller']);
 });
 
+test('partitions that may have lost records', () => {
+  const totals = { troubled: [], possibleLoss: 1, possibleLossPartitions: [{ topic: 'orders', partition: 0 }] };
+  assert.deepEqual(found({ totals }), ['bad 1 partition may have lost records']);
+});
+
 test('a disk that is full', () => {
   const details = [{ node: 1, diskFull: true, disk: { free: 50, total: 1024 } }];
   assert.deepEqual(found({ details }), ['bad The disk of node 1 is full, and its replicas have stopped copying']);

@@ -4,6 +4,7 @@ package io.sluice.log;
 /**
  * A restore never gives an offset twice, because sinks and clients remember positions among the lost records. After the
  * n-th restore of a cluster, a partition continues n times {@link #SIZE} above the offset that it would have had.
+ * A partition that may have lost records jumps in the same way, and the next restore counts on from its highest jump.
  *
  * <p>Design note: every jump is a multiple of one size, so two offsets are enough to count the records between them.
  */
@@ -19,6 +20,11 @@ public final class OffsetJumps {
     /** Where a log with this end continues after so many restores. It stays if it has jumped already. */
     public static long target(long endOffset, int restores) {
         return Math.max(endOffset, restores * SIZE + endOffset % SIZE);
+    }
+
+    /** The number of the last jump below an offset. */
+    public static int count(long offset) {
+        return (int) (offset / SIZE);
     }
 
     /** Whether a range has a jump in it. */

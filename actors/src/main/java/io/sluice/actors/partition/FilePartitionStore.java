@@ -92,6 +92,11 @@ public final class FilePartitionStore implements PartitionStore {
     }
 
     @Override
+    public void force() throws IOException {
+        log.force();
+    }
+
+    @Override
     public void forceSoon() {
         log.forcing().inBackground();
     }

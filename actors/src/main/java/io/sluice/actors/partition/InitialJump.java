@@ -20,12 +20,13 @@ record InitialJump(PartitionStore store, long firstOffset, InstantSource clock) 
             return;
         }
         if (store.view().logEndOffset() == 0) {
-            write(0, epoch);
+            write(store, 0, epoch, clock);
         }
-        write(firstOffset - 1, epoch);
+        write(store, firstOffset - 1, epoch, clock);
     }
 
-    private void write(long offset, int epoch) throws IOException {
+    /** Appends one of the two batches of a jump. */
+    static void write(PartitionStore store, long offset, int epoch, InstantSource clock) throws IOException {
         ByteBuffer batch = JumpBatch.of(clock.millis());
         BatchHeader.stampPlace(batch, 0, offset, epoch);
         if (store.prepare(batch, AppendOrigin.REPLICATION, -1) instanceof AppendResult.Rejected refusal) {

@@ -79,8 +79,12 @@ public sealed interface PartitionCommand
     /** The metadata has a newer replica set. */
     record ChangeSet(ReplicaSet set) implements PartitionCommand {}
 
-    /** The metadata has no newer replica set than the one that the candidate of {@code epoch} knows. */
-    record SetConfirmed(int epoch) implements PartitionCommand {}
+    /**
+     * The metadata has no newer replica set than the one that the candidate of {@code epoch} knows.
+     *
+     * @param jump the number of the {@link LossJump}; 0 if the offsets stay
+     */
+    record SetConfirmed(int epoch, int jump) implements PartitionCommand {}
 
     /** A broker is said to lead an epoch. It may be over by now. */
     record LeaderKnown(int broker, int epoch) implements PartitionCommand {}

@@ -3,6 +3,7 @@ package io.sluice.actors.partition;
 
 import io.sluice.actors.repair.RepairEvent;
 import io.sluice.actors.repair.RepairStatus;
+import io.sluice.actors.replication.ReplicaEffect;
 import java.util.List;
 
 /** Is told where a partition of this node stands. Called on the partition's thread: be quick. */
@@ -23,13 +24,12 @@ public interface PartitionObserver {
     void seeksLeader(TopicPartition partition);
 
     /**
-     * Can't lead unless version {@code version} of its replica set is the newest there is: answer with
-     * {@link PartitionCommand.SetConfirmed} of {@code epoch} if it is.
+     * Can't lead unless the named version of its replica set is the newest there is: answer with
+     * {@link PartitionCommand.SetConfirmed} if it is.
+     *
+     * @param attempt stays the same until the partition has a leader, so that repeated requests get the same jump
      */
-    void confirmsSet(TopicPartition partition, int epoch, int version);
-
-    /** Is about to lead from offset 0, because none of its voters remembers anything. They may have lost their disks. */
-    default void startsEmpty(TopicPartition partition) {}
+    void confirmsSet(TopicPartition partition, ReplicaEffect.ConfirmSet request, int attempt);
 
     /** Leads, and knows something new of its replicas: another version of the set is in force, or others acknowledge. See {@link PartitionHandle#inSync}. */
     void inSync(PartitionHandle handle);

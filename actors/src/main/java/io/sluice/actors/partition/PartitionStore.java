@@ -53,6 +53,9 @@ public interface PartitionStore extends RepairableLog {
 
     long pendingBytes();
 
+    /** Forces what is written, and waits for the disk. It is for rare writes: a log's first one, and a jump. */
+    void force() throws IOException;
+
     /** Forces what is written, in the background. */
     void forceSoon();
 

@@ -48,6 +48,7 @@ final class Replication {
     private final PartitionStore store;
     private final Tiering tiering;
     private final StoredReplicaLog replicaLog;
+    private final LossJump jump;
     private final Replicating owner;
     private final ReplicaKey key;
     private final ReplicaCore core;
@@ -79,6 +80,7 @@ final class Replication {
         this.store = store;
         this.tiering = tiering;
         this.replicaLog = new StoredReplicaLog(store, tiering);
+        this.jump = new LossJump(node, spec.partition(), store);
         this.owner = owner;
         this.key = new ReplicaKey(spec.partition().topicId(), spec.partition().partition());
         this.minInsyncReplicas = spec.config().minInsyncReplicas();
@@ -209,6 +211,7 @@ final class Replication {
 
     /** The leader's own log has grown. */
     void appended() throws IOException {
+        jump.written();
         perform(core.appended(store.view().logEndOffset()));
     }
 
@@ -277,6 +280,9 @@ final class Replication {
                 describe.reply().accept(standing);
             }
         } else if (message instanceof PartitionCommand.SetConfirmed confirmed) {
+            if (core.awaitsSetConfirmation(confirmed.epoch())) {
+                jump.confirmed(confirmed);
+            }
             tiering.setConfirmed(core, confirmed.epoch(), this::perform);
         } else if (message instanceof PartitionCommand.FetchInterrupted) {
             perform(core.retry());
@@ -393,6 +399,9 @@ final class Replication {
         for (ReplicaEffect effect : effects) {
             if (effect instanceof ReplicaEffect.WriteFetched) {
                 wrote = writeFetched();
+            } else if (effect instanceof ReplicaEffect.BecomeLeader lead) {
+                lead(lead.epoch());
+                wrote |= jump.lead(lead.epoch());
             } else {
                 perform(effect);
             }
@@ -417,12 +426,13 @@ final class Replication {
         if (effect instanceof ReplicaEffect.Send send) {
             send(send.to(), send.message());
         } else if (effect instanceof ReplicaEffect.HighWatermark highWatermark) {
-            owner.highWatermark(highWatermark.offset());
+            if (jump.mayServe(highWatermark.offset())) {
+                owner.highWatermark(highWatermark.offset());
+            }
         } else if (effect instanceof ReplicaEffect.Persist persist) {
             persist(persist.state());
-        } else if (effect instanceof ReplicaEffect.BecomeLeader lead) {
-            lead(lead.epoch());
         } else if (effect instanceof ReplicaEffect.Following following) {
+            jump.reset();
             owner.follow(following.epoch());
         } else if (effect instanceof ReplicaEffect.EpochStands) {
             owner.epochStands();
@@ -459,19 +469,10 @@ final class Replication {
     }
 
     private void tell(ReplicaEffect effect) {
-        if (effect instanceof ReplicaEffect.UncleanElection && node.observer().isRestoring()) {
-            return;
-        }
         if (effect instanceof ReplicaEffect.UncleanElection unclean) {
-            actor.getLog()
-                    .error(
-                            "{}: no majority of intact replicas: continuing with the log of broker {}; records from offset {} on"
-                                    + " may be lost",
-                            spec.partition(),
-                            unclean.source(),
-                            unclean.logEnd());
-        } else if (effect instanceof ReplicaEffect.Bootstrap && store.view().logEndOffset() == 0) {
-            node.observer().startsEmpty(spec.partition());
+            jump.report(unclean.source(), unclean.logEnd(), actor.getLog());
+        } else if (effect instanceof ReplicaEffect.Bootstrap) {
+            jump.report(node.brokerId(), store.view().logEndOffset(), actor.getLog());
         } else if (effect instanceof ReplicaEffect.Admitted admitted) {
             actor.getLog()
                     .info(
@@ -479,7 +480,7 @@ final class Replication {
                             spec.partition(),
                             admitted.epoch());
         } else if (effect instanceof ReplicaEffect.ConfirmSet confirm) {
-            node.observer().confirmsSet(spec.partition(), confirm.epoch(), confirm.version());
+            jump.confirm(confirm);
         } else if (effect instanceof ReplicaEffect.SetInForce set) {
             inForce = set.set().version();
             tellInSync();
@@ -543,6 +544,7 @@ final class Replication {
         }
         try {
             store.write();
+            jump.written();
             return true;
         } catch (DiskFullException full) {
             actor.getLog()

@@ -133,6 +133,11 @@ final class SnapshottedStore implements PartitionStore {
     }
 
     @Override
+    public void force() throws IOException {
+        log.force();
+    }
+
+    @Override
     public void forceSoon() {
         log.forceSoon();
     }

@@ -212,8 +212,17 @@ final class CandidateRole extends ReplicaRole {
 
     private void confirmedByAll() {
         if (unclean && areAll(confirmed)) {
-            replica.emit(new ReplicaEffect.ConfirmSet(epoch, set.version()));
+            replica.emit(new ReplicaEffect.ConfirmSet(epoch, set.version(), loss()));
         }
+    }
+
+    private Loss loss() {
+        boolean blank =
+                set.voters().stream().map(promises::get).anyMatch(promise -> promise.suspect() && promise.synced() < 0);
+        if (replica.hasLostLog() || promises.values().stream().anyMatch(promise -> promise.logEnd() > 0)) {
+            return Loss.POSSIBLE;
+        }
+        return blank ? Loss.IF_DISK_REPLACED : Loss.NONE;
     }
 
     /** All replicas of the set have answered, and the metadata has no newer set, whose replicas might have lost nothing. */

@@ -63,6 +63,11 @@ final class Replica {
         return suspect;
     }
 
+    /** Whether the log was found to have lost records, and has not been re-admitted since. */
+    boolean hasLostLog() {
+        return suspect && origin.logLost();
+    }
+
     ReplicaMessage.Promise promise(int epoch, long number, int synced) {
         long end = log.endOffset();
         int vouched = suspect && end > 0 ? rules.syncedOfSuspect(synced, log.epochAt(end)) : synced;

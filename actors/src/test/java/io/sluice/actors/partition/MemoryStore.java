@@ -125,6 +125,11 @@ final class MemoryStore implements PartitionStore {
     }
 
     @Override
+    public void force() {
+        forcedEnd = logEnd;
+    }
+
+    @Override
     public void forceSoon() {
         forces++;
     }

@@ -6,6 +6,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.MailboxSelector;
 import io.sluice.actors.Limits;
+import io.sluice.actors.replication.ReplicaEffect;
 import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.actors.replication.ReplicaLink;
 import io.sluice.actors.replication.ReplicaOrigin;
@@ -184,7 +185,7 @@ final class PartitionRig implements PartitionObserver, AutoCloseable {
     }
 
     @Override
-    public void confirmsSet(TopicPartition partition, int epoch, int version) {}
+    public void confirmsSet(TopicPartition partition, ReplicaEffect.ConfirmSet request, int attempt) {}
 
     @Override
     public void inSync(PartitionHandle handle) {}

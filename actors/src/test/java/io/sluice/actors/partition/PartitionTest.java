@@ -355,6 +355,20 @@ class PartitionTest {
     }
 
     @Test
+    void aLogThatIsNotForcedHasItsFirstWriteOnDiskBeforeTheAnswer() throws Exception {
+        // Given
+        rig.spawn(0, Limits.DEFAULTS, flushing(Long.MAX_VALUE, Long.MAX_VALUE));
+        PartitionHandle handle = rig.awaitLead();
+
+        // When
+        PartitionRig.append(handle, 1).get(90, TimeUnit.SECONDS);
+        PartitionRig.append(handle, 1).get(90, TimeUnit.SECONDS);
+
+        // Then
+        assertThat(rig.store(0).forcedOffset()).isOne();
+    }
+
+    @Test
     void flushMsForcesLater() throws Exception {
         // Given
         rig.spawn(0, Limits.DEFAULTS, flushing(Long.MAX_VALUE, 30));

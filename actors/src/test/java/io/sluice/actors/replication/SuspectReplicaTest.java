@@ -97,7 +97,7 @@ class SuspectReplicaTest {
         core.receive(2, new ReplicaMessage.Confirmed(FLOOR, number, 50, 0, true));
 
         assertThat(core.receive(3, new ReplicaMessage.Confirmed(FLOOR, number, 50, 0, true)))
-                .containsExactly(new ReplicaEffect.ConfirmSet(FLOOR, 0));
+                .containsExactly(new ReplicaEffect.ConfirmSet(FLOOR, 0, Loss.POSSIBLE));
 
         // When
         List<ReplicaEffect> effects = core.setConfirmed(FLOOR, 0, -1);

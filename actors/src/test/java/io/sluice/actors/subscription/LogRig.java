@@ -16,6 +16,7 @@ import io.sluice.actors.partition.PartitionObserver;
 import io.sluice.actors.partition.PartitionSpec;
 import io.sluice.actors.partition.TopicPartition;
 import io.sluice.actors.replication.RemoteLogs;
+import io.sluice.actors.replication.ReplicaEffect;
 import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.actors.replication.ReplicaLink;
 import io.sluice.actors.replication.ReplicaOrigin;
@@ -290,7 +291,7 @@ final class LogRig implements PartitionObserver, PartitionDirectory, AutoCloseab
     public void seeksLeader(TopicPartition partition) {}
 
     @Override
-    public void confirmsSet(TopicPartition partition, int epoch, int version) {}
+    public void confirmsSet(TopicPartition partition, ReplicaEffect.ConfirmSet request, int attempt) {}
 
     @Override
     public void inSync(PartitionHandle handle) {}

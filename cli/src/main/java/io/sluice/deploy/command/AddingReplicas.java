@@ -43,7 +43,9 @@ final class AddingReplicas {
                 topic.isInternal(),
                 topic.partitions().stream()
                         .map(partition -> removeFrom(topic.name(), partition))
-                        .toList());
+                        .toList(),
+                topic.authorizedOperations(),
+                topic.topicId());
     }
 
     private TopicPartitionInfo removeFrom(String topic, TopicPartitionInfo partition) {

@@ -28,14 +28,20 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "cluster",
         description = "Show the state of the cluster, check its logs, move replicas, remove nodes, finish an upgrade.",
-        subcommands = {VotersCommand.class, ScrubCommand.class, GiveUpCommand.class, UnregisterCommand.class})
+        subcommands = {
+            VotersCommand.class,
+            ScrubCommand.class,
+            GiveUpCommand.class,
+            AcceptLossCommand.class,
+            UnregisterCommand.class
+        })
 final class ClusterCommand {
     private static final String REBALANCE = "sluice.rebalance";
     static final String DRAIN = "sluice.broker.drain";
 
     @Command(
             description =
-                    "Show whether the cluster is healthy, and which partitions and nodes are in trouble. Exit code 1 if a partition has no leader, is under-replicated or is damaged, or a disk is full.")
+                    "Show whether the cluster is healthy, and which partitions and nodes are in trouble. Exit code 1 if a partition has no leader, is under-replicated, is damaged or may have lost records, or a disk is full.")
     int status(@Mixin Connection connection, @Mixin HttpAddress http, @Mixin Output output) throws Exception {
         try (Admin admin = connection.admin()) {
             var cluster = admin.describeCluster();
@@ -71,6 +77,7 @@ final class ClusterCommand {
                     sharing);
             json.putAll(status.fields());
             json.putAll(disks.fields());
+            json.putAll(status.lost().fields());
             Redundancy redundancy = Redundancy.of(connection, admin, nodes, topics);
             json.putAll(redundancy.fields());
             List<String> warnings = NodeProtection.glance(connection, admin, nodes.running());

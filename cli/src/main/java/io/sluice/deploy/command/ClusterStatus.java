@@ -20,7 +20,12 @@ import org.apache.kafka.common.TopicPartitionInfo;
  * @param leaderless partitions that nobody can write to or read from
  * @param underReplicated partitions with a replica that is missing, or behind its leader
  */
-record ClusterStatus(List<Integer> missing, List<String> leaderless, List<String> underReplicated, DiskTrouble disks) {
+record ClusterStatus(
+        List<Integer> missing,
+        List<String> leaderless,
+        List<String> underReplicated,
+        DiskTrouble disks,
+        LostRecords lost) {
     /** Names on a line for people. */
     private static final int NAMES_MAX = 10;
 
@@ -35,7 +40,8 @@ record ClusterStatus(List<Integer> missing, List<String> leaderless, List<String
                         topics,
                         partition ->
                                 partition.isr().size() < partition.replicas().size()),
-                disks);
+                disks,
+                LostRecords.of(disks.losses(), topics));
     }
 
     /** Sorted by topic and number. */
@@ -50,7 +56,7 @@ record ClusterStatus(List<Integer> missing, List<String> leaderless, List<String
 
     /** Every partition is served and has all its replicas. A node that is missing costs nothing then. */
     boolean healthy() {
-        return leaderless.isEmpty() && underReplicated.isEmpty() && disks.isEmpty();
+        return leaderless.isEmpty() && underReplicated.isEmpty() && disks.isEmpty() && lost.isEmpty();
     }
 
     /** One line for each kind of trouble, the worst first; or one that says that there is none. */
@@ -61,6 +67,10 @@ record ClusterStatus(List<Integer> missing, List<String> leaderless, List<String
         }
         if (!leaderless.isEmpty()) {
             lines.add(plural(leaderless.size(), "partition") + " without a leader: " + some(leaderless));
+        }
+        if (!lost.isEmpty()) {
+            lines.add(lost.line());
+            lines.add("check what they should contain, then run sluice cluster accept-loss");
         }
         if (disks.ranges() > 0) {
             lines.add(plural(disks.ranges(), "damaged range"));
@@ -90,9 +100,12 @@ record ClusterStatus(List<Integer> missing, List<String> leaderless, List<String
     }
 
     static String some(List<String> names) {
-        return names.size() <= NAMES_MAX
-                ? String.join(", ", names)
-                : String.join(", ", names.subList(0, NAMES_MAX)) + " and "
-                        + plural(names.size() - NAMES_MAX, "more", "more");
+        return some(names, names.size());
+    }
+
+    static String some(List<String> names, int total) {
+        int shown = Math.min(names.size(), NAMES_MAX);
+        return String.join(", ", names.subList(0, shown))
+                + (total > shown ? " and " + plural(total - shown, "more", "more") : "");
     }
 }

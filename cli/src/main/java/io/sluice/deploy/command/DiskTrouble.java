@@ -3,6 +3,7 @@ package io.sluice.deploy.command;
 
 import static io.sluice.deploy.command.TopicsCommand.ordered;
 
+import io.sluice.cluster.metadata.LossReport;
 import io.sluice.cluster.scrub.ScrubReport;
 import io.sluice.cluster.scrub.ScrubService;
 import io.sluice.deploy.command.http.HttpAddress;
@@ -22,20 +23,22 @@ import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.AuthorizationException;
 
 /**
- * Damage and full disks, for {@code sluice cluster status}. Each node tells them over Kafka's protocol, so the verdict
+ * Damage, full disks and lost records, for {@code sluice cluster status}. Each node tells them over Kafka's protocol, so the verdict
  * does not depend on HTTP. Only the offsets do.
  *
  * @param full nodes whose disk is full
  * @param silent running nodes that have not answered, which a hanging disk may cause
  * @param lines the ranges in words, and what could not be asked
  * @param byNode the ranges for scripts
+ * @param losses as the node with the newest one knows them
  */
 record DiskTrouble(
         List<Integer> full,
         List<Integer> silent,
         long ranges,
         List<String> lines,
-        Map<Integer, List<ScrubReport.Range>> byNode) {
+        Map<Integer, List<ScrubReport.Range>> byNode,
+        LossReport losses) {
     private static final int TIMEOUT_MS = 15_000;
     private static final int LINES_MAX = 10;
 
@@ -50,12 +53,15 @@ record DiskTrouble(
         List<Integer> full = new ArrayList<>();
         List<Integer> silent = new ArrayList<>();
         Map<Integer, Long> counts = new TreeMap<>();
+        LossReport losses = LossReport.NONE;
         for (ConfigResource broker : brokers) {
             try {
                 Config facts = connection.await(configs.get(broker));
                 if (facts.get("sluice.disk.full") != null) {
                     full.add(Integer.valueOf(broker.name()));
                 }
+                LossReport known = LostRecords.reportIn(facts);
+                losses = known.latest() > losses.latest() ? known : losses;
                 ConfigEntry count = facts.get(ScrubService.DAMAGED_RANGES);
                 if (count != null) {
                     counts.put(Integer.valueOf(broker.name()), Long.valueOf(count.value()));
@@ -88,7 +94,8 @@ record DiskTrouble(
                 silent,
                 counts.values().stream().mapToLong(Long::longValue).sum(),
                 lines,
-                byNode);
+                byNode,
+                losses);
     }
 
     boolean isEmpty() {

@@ -3,6 +3,7 @@ package io.sluice.deploy.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.cluster.metadata.LossReport;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.PartitionReassignment;
@@ -29,7 +30,10 @@ class AddingReplicasTest {
                 new TopicPartition("orders", 0), new PartitionReassignment(List.of(1, 2), List.of(2), List.of(1))));
 
         // When
-        ClusterStatus status = ClusterStatus.of(List.of(), List.of(adding.removeFrom(topic)), null);
+        ClusterStatus status = ClusterStatus.of(
+                List.of(),
+                List.of(adding.removeFrom(topic)),
+                new DiskTrouble(List.of(), List.of(), 0, List.of(), Map.of(), LossReport.NONE));
 
         // Then
         assertThat(status.underReplicated()).containsExactly("orders-1");

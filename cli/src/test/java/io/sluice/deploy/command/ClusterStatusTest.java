@@ -3,6 +3,7 @@ package io.sluice.deploy.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.cluster.metadata.LossReport;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -13,7 +14,8 @@ import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 
 class ClusterStatusTest {
-    private static final DiskTrouble GOOD_DISKS = new DiskTrouble(List.of(), List.of(), 0, List.of(), Map.of());
+    private static final DiskTrouble GOOD_DISKS =
+            new DiskTrouble(List.of(), List.of(), 0, List.of(), Map.of(), LossReport.NONE);
     private static final Node ONE = new Node(1, "h", 1);
     private static final Node TWO = new Node(2, "h", 2);
 
@@ -23,14 +25,14 @@ class ClusterStatusTest {
 
     @Test
     void aNodeThatDoesNotAnswerIsNotTakenForHealthy() {
-        var disks = new DiskTrouble(List.of(), List.of(3), 0, List.of(), Map.of());
+        var disks = new DiskTrouble(List.of(), List.of(3), 0, List.of(), Map.of(), LossReport.NONE);
 
         assertThat(ClusterStatus.of(List.of(), List.of(), disks).lines()).containsExactly("node 3 does not answer");
     }
 
     @Test
     void aFullDiskIsTroubleAlthoughItsReplicasCountAsInSync() {
-        var disks = new DiskTrouble(List.of(3), List.of(), 0, List.of(), Map.of());
+        var disks = new DiskTrouble(List.of(3), List.of(), 0, List.of(), Map.of(), LossReport.NONE);
 
         ClusterStatus status = ClusterStatus.of(List.of(), List.of(), disks);
 

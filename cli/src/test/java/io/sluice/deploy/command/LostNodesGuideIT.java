@@ -115,10 +115,13 @@ class LostNodesGuideIT {
 
         // Then
         acknowledged.get("single").clear();
+        await().untilAsserted(() -> assertThat(run("cluster status").out())
+                .contains("3 partitions may have lost records: later-0, orders-0, single-0"));
+        acceptLoss();
         assertServesWhatWasAcknowledged();
         assertThat(log.containing("records from offset 2 on may be lost"))
                 .anyMatch(line -> line.startsWith("orders-0"));
-        assertThat(log.containing("it starts again, empty, at offset 0")).anyMatch(line -> line.startsWith("single-0"));
+        assertThat(log.containing("only on lost disks")).isNotEmpty();
     }
 
     @Test
@@ -134,8 +137,21 @@ class LostNodesGuideIT {
         start(null, 1, 2, 3);
 
         // Then
+        await().untilAsserted(
+                        () -> assertThat(run("cluster status").out()).contains("may have lost records: orders-0"));
+        acceptLoss();
         assertServesWhatWasAcknowledged();
         assertThat(nodes()).allSatisfy(node -> assertThat(node.voters()).containsExactlyInAnyOrder(1, 2, 3));
+    }
+
+    private void acceptLoss() throws IOException {
+        String accept = documented("cluster accept-loss");
+        assertThat(run("cluster status").exitCode()).isOne();
+        // The node that the command asks may not have heard of the last loss yet.
+        await().untilAsserted(() -> {
+            succeed(accept);
+            succeed("cluster status");
+        });
     }
 
     private void assertServesWhatWasAcknowledged() throws IOException {

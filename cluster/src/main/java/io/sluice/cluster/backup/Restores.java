@@ -3,6 +3,7 @@ package io.sluice.cluster.backup;
 
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
+import io.sluice.cluster.metadata.PossibleLoss;
 import io.sluice.log.OffsetJumps;
 
 /**
@@ -34,8 +35,11 @@ public final class Restores {
                 : 0;
     }
 
+    /** The count of the next restore is also above every jump after a possible loss. */
     static long producerIdAfterNext(ClusterImage image) {
-        return (image.nextProducerId() / PRODUCER_ID_STEP + 2) * PRODUCER_ID_STEP;
+        return Math.max(
+                (image.nextProducerId() / PRODUCER_ID_STEP + 2) * PRODUCER_ID_STEP,
+                firstProducerId(PossibleLoss.highestJump(image) + 1));
     }
 
     /** The lowest next producer id of a cluster with this count. */

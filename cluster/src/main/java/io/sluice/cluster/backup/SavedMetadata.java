@@ -10,6 +10,7 @@ import io.sluice.cluster.metadata.ImageSnapshot;
 import io.sluice.cluster.metadata.MetadataFormatException;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataRecord;
+import io.sluice.cluster.metadata.PossibleLoss;
 import io.sluice.cluster.security.EngineResources;
 import io.sluice.log.LogConfig;
 import io.sluice.log.LogCorruptException;
@@ -85,6 +86,7 @@ public final class SavedMetadata {
     public static List<MetadataRecord> settings(ClusterImage image, boolean withSecrets) {
         Map<String, String> ofBrokers = new HashMap<>(image.brokerConfig(null));
         ofBrokers.remove(MetadataImage.REBALANCE);
+        ofBrokers.remove(PossibleLoss.ACCEPTED);
         return Stream.concat(
                         image.records().stream()
                                 .filter(record -> isSetting(record) && (withSecrets || !isSecret(record))),

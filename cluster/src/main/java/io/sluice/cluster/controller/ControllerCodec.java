@@ -46,7 +46,7 @@ import java.util.UUID;
  *  11 UnregisterBroker     i32 id                                                              outcome
  *  12 ContinueBalancing    list of i32 live                                                    i16 error
  *  13 DescribeQuorum                                                                           quorumState
- *  14 ConfirmSet           uuid topicId, i32 partition, i32 version                            i16 error
+ *  14 ConfirmSet           uuid topicId, i32 partition, i32 version, i32 lossAttempt           i16 error
  *  15 RaiseLevel           i16 level, i8 validateOnly                                          outcome
  *  16 ReduceSets           list of standingReport                                              i16 error
  *  17 SetTransactionVersion  i16 version, i8 allowDowngrade, i8 validateOnly                   outcome
@@ -242,7 +242,10 @@ public final class ControllerCodec {
         } else if (request instanceof ControllerRequest.ChangeVoter voter) {
             out.i32(voter.id()).i8(voter.votes() ? 1 : 0).i32(voter.version()).i64(voter.offset());
         } else if (request instanceof ControllerRequest.ConfirmSet confirm) {
-            out.uuid(confirm.topicId()).i32(confirm.partition()).i32(confirm.version());
+            out.uuid(confirm.topicId())
+                    .i32(confirm.partition())
+                    .i32(confirm.version())
+                    .i32(confirm.lossAttempt());
         } else if (request instanceof ControllerRequest.RaiseLevel raise) {
             out.i16(raise.level()).i8(raise.validateOnly() ? 1 : 0);
         } else if (request instanceof ControllerRequest.SetTierStore set) {
@@ -309,7 +312,7 @@ public final class ControllerCodec {
             case UNREGISTER_BROKER -> new ControllerRequest.UnregisterBroker(in.i32());
             case CONTINUE_BALANCING -> new ControllerRequest.ContinueBalancing(in.i32List());
             case DESCRIBE_QUORUM -> new ControllerRequest.DescribeQuorum();
-            case CONFIRM_SET -> new ControllerRequest.ConfirmSet(in.uuid(), in.i32(), in.i32());
+            case CONFIRM_SET -> new ControllerRequest.ConfirmSet(in.uuid(), in.i32(), in.i32(), in.i32());
             case RAISE_LEVEL -> new ControllerRequest.RaiseLevel(in.i16(), in.i8() != 0);
             case SET_TRANSACTION_VERSION, SET_FEATURE ->
                 new ControllerRequest.SetFeature(

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.controller;
 
+import io.sluice.cluster.backup.Restores;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.ConfigRules;
 import io.sluice.cluster.metadata.MetadataEntries;
 import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataRecord;
+import io.sluice.cluster.metadata.PossibleLoss;
 import io.sluice.cluster.metadata.Racks;
 import io.sluice.cluster.placement.BrokerLists;
 import io.sluice.cluster.security.Users;
@@ -216,10 +218,16 @@ public final class ControllerCore {
                         && confirm.partition() < topic.partitions().size())
                 .map(topic -> topic.partitions().get(confirm.partition()).version() == confirm.version())
                 .orElse(false);
-        return newest
-                ? new Decision<>(
-                        List.of(new MetadataRecord.ProducerIdsAllocated(image.nextProducerId())), ErrorCode.NONE)
-                : Decision.nothing(ErrorCode.INVALID_REPLICA_ASSIGNMENT);
+        if (!newest) {
+            return Decision.nothing(ErrorCode.INVALID_REPLICA_ASSIGNMENT);
+        }
+        List<MetadataRecord> records = new ArrayList<>();
+        records.add(new MetadataRecord.ProducerIdsAllocated(image.nextProducerId()));
+        if (confirm.lossAttempt() != ControllerRequest.ConfirmSet.NO_LOSS) {
+            records.addAll(PossibleLoss.record(
+                    image, confirm.topicId(), confirm.partition(), confirm.lossAttempt(), Restores.count(image)));
+        }
+        return new Decision<>(records, ErrorCode.NONE);
     }
 
     private static Decision<Long> allocate(ClusterImage image, int count) {

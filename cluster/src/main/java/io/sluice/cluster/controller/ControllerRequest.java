@@ -253,8 +253,13 @@ public sealed interface ControllerRequest<R> {
     /**
      * Whether a version of a partition's replica set is the newest. The answer is as good as a record: one is written for it, so no controller that has
      * been replaced can give it.
+     *
+     * @param lossAttempt unless it is {@link #NO_LOSS}, the controller records a possible loss, once for each value
      */
-    record ConfirmSet(UUID topicId, int partition, int version) implements ControllerRequest<ErrorCode> {
+    record ConfirmSet(UUID topicId, int partition, int version, int lossAttempt)
+            implements ControllerRequest<ErrorCode> {
+        public static final int NO_LOSS = -1;
+
         @Override
         public ErrorCode refused(ErrorCode error, String message) {
             return error;

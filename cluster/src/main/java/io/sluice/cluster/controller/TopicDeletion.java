@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.controller;
 
+import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.Controller.TopicResult;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataRecord;
+import io.sluice.cluster.metadata.PossibleLoss;
 import io.sluice.log.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,7 +19,7 @@ import java.util.UUID;
 final class TopicDeletion {
     private TopicDeletion() {}
 
-    static Decision<List<TopicResult>> decide(MetadataImage image, ControllerRequest.DeleteTopics request) {
+    static Decision<List<TopicResult>> decide(ClusterImage image, ControllerRequest.DeleteTopics request) {
         List<MetadataRecord> records = new ArrayList<>();
         List<TopicResult> results = new ArrayList<>();
         Set<UUID> seen = new HashSet<>();
@@ -31,6 +33,7 @@ final class TopicDeletion {
                         TopicResults.failure(topic.get().name(), id, ErrorCode.INVALID_REQUEST, "Duplicate topic id."));
             } else {
                 records.add(new MetadataRecord.TopicDeleted(id));
+                records.addAll(PossibleLoss.forget(image, topic.get()));
                 TierChanges.recordFor(image, id, Map.of()).ifPresent(records::add);
                 results.add(TopicResults.success(
                         topic.get().name(),

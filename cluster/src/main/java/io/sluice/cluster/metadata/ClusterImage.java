@@ -138,6 +138,11 @@ public final class ClusterImage implements MetadataImage {
     }
 
     @Override
+    public List<PossibleLoss> possibleLosses() {
+        return PossibleLoss.notAccepted(this);
+    }
+
+    @Override
     public List<List<Integer>> placementGroups() {
         return placementGroups;
     }
@@ -190,6 +195,12 @@ public final class ClusterImage implements MetadataImage {
     public boolean isOlderThanAllDirectories(UUID topicId) {
         long topic = ages.topics().get(topicId);
         return ages.directories().values().stream().allMatch(directory -> topic < directory.since());
+    }
+
+    /** Whether a broker has registered another data directory since an earlier image. */
+    public boolean hasOtherDirectory(int broker, ClusterImage earlier) {
+        Directory directory = ages.directories().get(broker);
+        return directory != null && earlier.hasOtherDirectory(broker, directory.id());
     }
 
     /** Whether a broker is registered with another data directory than this one. */

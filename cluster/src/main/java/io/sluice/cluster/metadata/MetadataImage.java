@@ -42,6 +42,11 @@ public interface MetadataImage {
         return SecurityImage.EMPTY;
     }
 
+    /** The partitions that may have lost records, unless an operator has accepted that. */
+    default List<PossibleLoss> possibleLosses() {
+        return List.of();
+    }
+
     /** The store and the generations of tiered topics. */
     default TierImage tier() {
         return TierImage.EMPTY;

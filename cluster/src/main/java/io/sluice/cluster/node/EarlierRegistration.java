@@ -12,35 +12,16 @@ import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a starting node must do if its number had another data folder before, or was removed from the cluster. */
+/** What a starting node must do if its number was removed from the cluster. */
 final class EarlierRegistration {
     private static final Logger LOG = LoggerFactory.getLogger(EarlierRegistration.class);
 
     private final NodeParts parts;
     private final int self;
 
-    /** An image in which this number still has the lost folder. Only its topics can have lost records. */
-    private volatile ClusterImage replaced = ClusterImage.EMPTY;
-
     EarlierRegistration(NodeParts parts) {
         this.parts = parts;
         this.self = parts.options.settings().nodeId();
-    }
-
-    /** Call before the metadata is read. */
-    void reportLostPartitions() {
-        parts.images.onChange((before, after) -> {
-            if (after.hasOtherDirectory(self, parts.directory.directoryId())) {
-                replaced = after;
-            }
-        });
-        parts.partitions.onStartEmpty(partition -> {
-            if (replaced.topic(partition.topicId()).isPresent()) {
-                LOG.error(
-                        "{}: all its in-sync replicas were on lost disks: it starts again, empty, at offset 0; reset its readers",
-                        partition);
-            }
-        });
     }
 
     /**

@@ -56,7 +56,7 @@ final class MetadataReplica {
     /** There is no controller to ask whether a set is the newest, so what the other nodes have reported must do. */
     void confirmSet(int epoch, int version) {
         if (version == set().version()) {
-            tell(new PartitionCommand.SetConfirmed(epoch));
+            tell(new PartitionCommand.SetConfirmed(epoch, 0));
         }
     }
 

@@ -14,7 +14,6 @@ import io.sluice.actors.partition.PartitionContext;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.partition.PartitionMeters;
 import io.sluice.actors.partition.PartitionStore;
-import io.sluice.actors.partition.TopicPartition;
 import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.actors.replication.ReplicaStateKeeper;
@@ -40,7 +39,6 @@ import io.sluice.cluster.controller.ControllerClient;
 import io.sluice.cluster.controller.ControllerCore;
 import io.sluice.cluster.controller.ControllerDirectory;
 import io.sluice.cluster.controller.ControllerRelay;
-import io.sluice.cluster.controller.ControllerRequest;
 import io.sluice.cluster.controller.PartitionLimits;
 import io.sluice.cluster.directory.BootId;
 import io.sluice.cluster.directory.DataDirectory;
@@ -87,7 +85,6 @@ import io.sluice.cluster.tier.NodeTier;
 import io.sluice.cluster.transaction.LocalMarkers;
 import io.sluice.cluster.transaction.NodeTransactions;
 import io.sluice.cluster.voters.KnownVoters;
-import io.sluice.log.ErrorCode;
 import io.sluice.log.LogConfig;
 import io.sluice.log.LogContext;
 import io.sluice.log.LogLimits;
@@ -110,7 +107,6 @@ import java.util.function.LongSupplier;
 
 /** The parts of one node, put together. */
 final class NodeParts {
-    private static final int CONFIRM_TIMEOUT_MS = 10_000;
 
     final NodeOptions options;
     final DataDirectory directory;
@@ -345,7 +341,9 @@ final class NodeParts {
         peers.onJoin(missingReplicas::joined);
         partitions.onLead(this::led);
         partitions.onResign(this::resigned);
-        partitions.onConfirm(this::confirmSet);
+        SetConfirmations confirmations = new SetConfirmations(this, metadataReplica);
+        partitions.onConfirm(confirmations);
+        images.onChange(confirmations::noteReplacedDisks);
         partitions.onFailure((partition, reason) -> leaderships.failed(partition.topicId(), partition.partition()));
         images.onChange((before, after) -> metadataReplica.replayed(after));
         images.onChange((before, after) -> partitions.setRestoring(after.tier().restoring()));
@@ -456,23 +454,6 @@ final class NodeParts {
         Set<Integer> live = new TreeSet<>(peers.brokers());
         live.add(peers.self());
         return live;
-    }
-
-    private void confirmSet(TopicPartition partition, int epoch, int version) {
-        PartitionCommand confirmed = new PartitionCommand.SetConfirmed(epoch);
-        if (partition.topicId().equals(EntityIds.METADATA_TOPIC_ID)) {
-            metadataReplica.confirmSet(epoch, version);
-            return;
-        }
-        controllerClient
-                .ask(
-                        new ControllerRequest.ConfirmSet(partition.topicId(), partition.partition(), version),
-                        CONFIRM_TIMEOUT_MS)
-                .thenAccept(error -> {
-                    if (error == ErrorCode.NONE) {
-                        partitions.tell(partition.topicId(), partition.partition(), confirmed);
-                    }
-                });
     }
 
     private void led(PartitionHandle handle) {

@@ -127,7 +127,6 @@ public final class NodeStart {
                 fail("the cluster's metadata is offline: " + reason);
             }
         });
-        earlier.reportLostPartitions();
         node.whenDowned().thenRun(() -> failed.completeExceptionally(StartupException.passing(DECLARED_DEAD)));
         parts.security.start();
         parts.router.tell(new ReplicaRouter.Listen(replicas.host(), replicas.port()));

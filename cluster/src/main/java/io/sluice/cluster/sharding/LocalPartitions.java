@@ -8,6 +8,7 @@ import io.sluice.actors.partition.PartitionObserver;
 import io.sluice.actors.partition.TopicPartition;
 import io.sluice.actors.repair.RepairEvent;
 import io.sluice.actors.repair.RepairStatus;
+import io.sluice.actors.replication.ReplicaEffect;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -32,7 +33,6 @@ public final class LocalPartitions implements PartitionObserver {
     private final List<BiConsumer<TopicPartition, String>> failureListeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<PartitionHandle>> followListeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<TopicPartition>> seekListeners = new CopyOnWriteArrayList<>();
-    private final List<Consumer<TopicPartition>> emptyListeners = new CopyOnWriteArrayList<>();
     private final List<ConfirmListener> confirmListeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<PartitionHandle>> inSyncListeners = new CopyOnWriteArrayList<>();
     private final List<BiConsumer<TopicPartition, RepairEvent>> repairListeners = new CopyOnWriteArrayList<>();
@@ -79,11 +79,6 @@ public final class LocalPartitions implements PartitionObserver {
         seekListeners.add(listener);
     }
 
-    /** See {@link PartitionObserver#startsEmpty}. */
-    public void onStartEmpty(Consumer<TopicPartition> listener) {
-        emptyListeners.add(listener);
-    }
-
     /** Told of every candidate here that must know whether its replica set is the newest, on its partition's thread. */
     public void onConfirm(ConfirmListener listener) {
         confirmListeners.add(listener);
@@ -92,7 +87,7 @@ public final class LocalPartitions implements PartitionObserver {
     /** See {@link PartitionObserver#confirmsSet}. */
     @FunctionalInterface
     public interface ConfirmListener {
-        void confirms(TopicPartition partition, int epoch, int version);
+        void confirms(TopicPartition partition, ReplicaEffect.ConfirmSet request, int attempt);
     }
 
     /** Told of every leader that knows something new of its replicas, on its partition's thread. */
@@ -209,13 +204,8 @@ public final class LocalPartitions implements PartitionObserver {
     }
 
     @Override
-    public void startsEmpty(TopicPartition partition) {
-        emptyListeners.forEach(listener -> listener.accept(partition));
-    }
-
-    @Override
-    public void confirmsSet(TopicPartition partition, int epoch, int version) {
-        confirmListeners.forEach(listener -> listener.confirms(partition, epoch, version));
+    public void confirmsSet(TopicPartition partition, ReplicaEffect.ConfirmSet request, int attempt) {
+        confirmListeners.forEach(listener -> listener.confirms(partition, request, attempt));
     }
 
     @Override

@@ -89,7 +89,7 @@ class ControllerCodecTest {
             new ControllerRequest.FinishRestore(),
             new ControllerRequest.Revoke(new SubjectId(1, 2, 3), 4, 5, 6),
             new ControllerRequest.ChangeVoter(3, true, 2, 77),
-            new ControllerRequest.ConfirmSet(ID, 3, 4),
+            new ControllerRequest.ConfirmSet(ID, 3, 4, 5),
             new ControllerRequest.SetFeature(ClusterFeature.TRANSACTION, (short) 1, true, false),
             new ControllerRequest.RaiseLevel((short) 3, true));
 

@@ -6,14 +6,17 @@ import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.leadership.ReportedReplicas;
 import io.sluice.cluster.metadata.InternalTopics;
+import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
+import io.sluice.cluster.metadata.PossibleLoss;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.route.Caller;
 import io.sluice.http.topic.TierSizes;
 import io.sluice.log.LogView;
 import io.sluice.log.OffsetJumps;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +36,7 @@ final class Totals {
 
     private final SortedSet<String> leaderlessTopics = new TreeSet<>();
     private final SortedSet<String> underReplicatedTopics = new TreeSet<>();
+    private final List<Map<String, Object>> possibleLosses = new ArrayList<>();
     private long topics;
     private long partitions;
     private long leaderless;
@@ -62,6 +66,9 @@ final class Totals {
                 }
             }
         }
+        if (!forwarded) {
+            totals.addLosses(node.metadata(), caller);
+        }
         totals.leaderlessTopics.removeIf(name -> !mayDescribe(caller, name));
         totals.underReplicatedTopics.removeIf(name -> !mayDescribe(caller, name));
         return totals;
@@ -69,6 +76,15 @@ final class Totals {
 
     private static boolean mayDescribe(Caller caller, String topic) {
         return caller.may(Operation.DESCRIBE, Resource.topic(topic));
+    }
+
+    private void addLosses(MetadataImage image, Caller caller) {
+        for (PossibleLoss loss : image.possibleLosses()) {
+            image.topic(loss.topicId())
+                    .filter(topic -> mayDescribe(caller, topic.name()))
+                    .ifPresent(
+                            topic -> possibleLosses.add(Map.of("topic", topic.name(), "partition", loss.partition())));
+        }
     }
 
     private void addMetadata(Node node, TopicInfo topic, Set<Integer> live) {
@@ -155,6 +171,12 @@ final class Totals {
                         .distinct()
                         .limit(TROUBLED_MAX)
                         .toList());
+        if (!possibleLosses.isEmpty()) {
+            description.put("possibleLoss", possibleLosses.size());
+            description.put(
+                    "possibleLossPartitions",
+                    possibleLosses.stream().limit(TROUBLED_MAX).toList());
+        }
         return description;
     }
 }

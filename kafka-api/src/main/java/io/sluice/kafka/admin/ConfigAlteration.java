@@ -12,6 +12,7 @@ import io.sluice.cluster.metadata.Controller.ConfigOp;
 import io.sluice.cluster.metadata.Controller.ConfigResult;
 import io.sluice.cluster.metadata.Controller.Operation;
 import io.sluice.cluster.metadata.Controller.ResourceType;
+import io.sluice.cluster.metadata.LossReport;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.TopicNames;
@@ -110,6 +111,7 @@ final class ConfigAlteration {
         return op.key().equals(DescribeConfigsHandler.EXPOSURE)
                 || op.key().equals(DescribeConfigsHandler.HTTP_URL)
                 || op.key().equals(DescribeConfigsHandler.DISK_FULL)
+                || op.key().equals(LossReport.KEY)
                 || op.key().equals(ScrubService.DAMAGED_RANGES)
                 || (op.value() == null
                         && ConfigCatalog.BROKER.find(op.key()).isPresent()

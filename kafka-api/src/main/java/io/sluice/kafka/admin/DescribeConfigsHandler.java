@@ -6,6 +6,7 @@ import io.sluice.cluster.config.ConfigResolver;
 import io.sluice.cluster.config.ConfigSource;
 import io.sluice.cluster.config.ConfigType;
 import io.sluice.cluster.config.ResolvedConfig;
+import io.sluice.cluster.metadata.LossReport;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.TopicNames;
@@ -114,6 +115,11 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
         addFact(resource, result, EXPOSURE, node.exposure().message());
         node.httpAddress().ifPresent(address -> addFact(resource, result, HTTP_URL, url(address)));
         addFact(resource, result, DISK_FULL, node.hasFullDisk(node.id()) ? "true" : "");
+        addFact(
+                resource,
+                result,
+                LossReport.KEY,
+                LossReport.text(node.metadata().possibleLosses()));
         node.findService(ScrubService.class)
                 .map(ScrubService::damagedRanges)
                 .filter(ranges -> ranges > 0)

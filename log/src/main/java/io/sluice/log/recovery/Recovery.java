@@ -182,10 +182,7 @@ public final class Recovery {
         mayHaveLostEnd &= stop == null || stop.logEndOffset() != endOffset;
         mayHaveLostEnd |= forcedOffset > endOffset;
         if (mayHaveLostEnd) {
-            LOG.warn(
-                    "{}: records from offset {} on may be lost; unless another replica has them, their offsets are used again",
-                    path,
-                    endOffset);
+            LOG.warn("{}: records from offset {} on may be lost, unless another replica has them", path, endOffset);
         }
     }
 

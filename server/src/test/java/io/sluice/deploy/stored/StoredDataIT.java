@@ -11,6 +11,7 @@ import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.share.ShareResponse;
 import io.sluice.cluster.metadata.ClusterImage;
+import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.security.DerivedLogins;
 import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.security.Principal;
@@ -19,6 +20,7 @@ import io.sluice.cluster.security.Security;
 import io.sluice.cluster.security.SubjectId;
 import io.sluice.cluster.share.queue.QueueService;
 import io.sluice.deploy.testing.SluiceBroker;
+import io.sluice.log.OffsetJumps;
 import io.sluice.schemas.client.RegistryClient;
 import io.sluice.schemas.lookup.SchemaSource;
 import io.sluice.schemas.lookup.SchemaType;
@@ -68,6 +70,25 @@ class StoredDataIT {
 
         // Then
         assertThat(contents).isEqualTo(Files.readAllLines(StoredVersion.resource(version + ".txt")));
+    }
+
+    @Test
+    void afterARebootOnlyThePartitionsThatWereWrittenMayHaveLostRecords(@TempDir Path data) throws Exception {
+        // Given a node that did not force its records, on another run of the kernel
+        StoredVersion.unpack("version-1-killed", data);
+
+        // When
+        try (SluiceBroker broker = start(data)) {
+            List<String> contents = StoredContents.of(broker.bootstrap());
+
+            // Then
+            assertThat(contents).contains("codecs-0 from 0 to " + (OffsetJumps.SIZE + 15), "empty-0 from 0 to 0");
+            MetadataImage image = broker.broker().node().metadata();
+            assertThat(image.possibleLosses())
+                    .map(loss -> image.topic(loss.topicId()).orElseThrow().name())
+                    .contains("codecs")
+                    .doesNotContain("empty");
+        }
     }
 
     @Test

@@ -22,7 +22,8 @@ const some = (links, all, total = links.length) => [...links.slice(0, NAMED_MAX)
 
 /** Each member is the answer of a route, and is missing if the user may not see it. The worst come first. @param {Record<string, any>} facts @returns {Finding[]} */
 export function findings(facts) {
-  const all = [nodes, partitions, damage, stores, disks, connectors, copies, queries, transactions, groups].flatMap((check) => check(facts)).filter(Boolean);
+  const all = [nodes, partitions, losses, damage, stores, disks, connectors, copies, queries, transactions, groups]
+    .flatMap((check) => check(facts)).filter(Boolean);
   return [...all.filter(({ level }) => level === 'bad'), ...all.filter(({ level }) => level !== 'bad')];
 }
 
@@ -46,6 +47,15 @@ function partitions({ totals }) {
     leaderless > 0 && finding('bad', `${plural(leaderless, 'partition')} ${be(leaderless, 'has', 'have')} no leader`, 'Clients can neither write nor read there. Start the nodes that store the replicas; the table below shows which.', topics(0, leaderlessTopics)),
     underReplicated > 0 && finding('warn', `${plural(underReplicated, 'partition')} ${be(underReplicated)} under-replicated`, 'A replica is offline or still copying. If this lasts, check the log, the disk and the network of its node.', topics(leaderlessTopics)),
   ];
+}
+
+/** @param {Record<string, any>} facts */
+function losses({ totals }) {
+  if (!totals?.possibleLoss) return [];
+  const links = totals.possibleLossPartitions.map((/** @type {any} */ { topic, partition }) =>
+    link(`${topic}-${partition}`, `#/topics/${encodeURIComponent(topic)}/partitions`));
+  return [finding('bad', `${plural(totals.possibleLoss, 'partition')} may have lost records`,
+    'Check what they should contain, then run sluice cluster accept-loss.', links.slice(0, NAMED_MAX))];
 }
 
 /** @param {Record<string, any>} facts */

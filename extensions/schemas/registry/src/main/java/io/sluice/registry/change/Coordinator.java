@@ -11,6 +11,7 @@ import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogView;
+import io.sluice.log.OffsetJumps;
 import io.sluice.log.batch.BatchBuilder;
 import io.sluice.registry.store.ImageFollower;
 import io.sluice.registry.store.RegistryImage;
@@ -104,8 +105,9 @@ final class Coordinator {
                             reached -> {
                                 requireLeader(reached);
                                 RegistryImage before = replica.image().get();
-                                Decision decision =
-                                        new Decision(before, replica.restores().getAsInt(), change);
+                                // A log that may have lost schemas has jumped, and takes ids from a new range too.
+                                int range = Math.max(replica.restores().getAsInt(), OffsetJumps.count(end));
+                                Decision decision = new Decision(before, range, change);
                                 RegistryImage after = decision.after();
                                 if (after.size() > before.size()) {
                                     limits.requireRoom(after);
