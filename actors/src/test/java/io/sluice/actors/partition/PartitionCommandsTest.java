@@ -64,6 +64,7 @@ class PartitionCommandsTest {
             PartitionEvent.Enrolled.class,
             PartitionEvent.Validated.class,
             PartitionEvent.ForceDue.class,
+            PartitionEvent.Forced.class,
             PartitionEvent.ExpireCommits.class,
             PartitionEvent.Compacted.class,
             PartitionEvent.RestartService.class,
@@ -179,6 +180,7 @@ class PartitionCommandsTest {
         all.put(PartitionEvent.SnapshotFetched.class, () -> new PartitionEvent.SnapshotFetched(null));
         all.put(PartitionEvent.Flush.class, () -> PartitionEvent.Flush.INSTANCE);
         all.put(PartitionEvent.ForceDue.class, () -> PartitionEvent.ForceDue.INSTANCE);
+        all.put(PartitionEvent.Forced.class, () -> PartitionEvent.Forced.INSTANCE);
         all.put(PartitionEvent.ExpireCommits.class, () -> PartitionEvent.ExpireCommits.INSTANCE);
         all.put(PartitionEvent.Compacted.class, () -> new PartitionEvent.Compacted(new CountedRun(), null));
         all.put(PartitionEvent.RestartService.class, () -> PartitionEvent.RestartService.INSTANCE);
