@@ -137,7 +137,9 @@ public final class Recovery {
         if (!clean) {
             judgeEnd(stop);
             folder.deleteSnapshotsBeyond(endOffset);
-            UnforcedTail.rewrite(segments, journaledFrom());
+        }
+        if (!clean && forcedOffset != Redo.UNKNOWN) {
+            settleTail();
         }
         boolean rebuilds = stored == null || beginsTooLate(stored);
         if (rebuilds) {
@@ -316,6 +318,21 @@ public final class Recovery {
                 .adopt(found, holes);
     }
 
+    /** The replica will be trusted with the log as it is now, so the disk must come to agree with the page cache. */
+    private void settleTail() throws IOException {
+        UnforcedTail.rewrite(segments, journaledFrom());
+        Segment last = segments.isEmpty() ? null : segments.get(segments.size() - 1);
+        if (last == null && endOffset == 0) {
+            folder.deleteEpochs(); // Without the journal, a later start would take them for a sign of lost segments.
+        } else if (last != null && (last.sizeBytes() == 0 || recoveryPoint >= endOffset)) {
+            // The process may have died within a truncation, and no unforced record leads to a force.
+            try (LogFile file = files.create(last.path())) {
+                file.force();
+            }
+            files.forceDirectory(path);
+        }
+    }
+
     /** From this offset on, the journal has every acknowledged record that a power loss can take from the segments. */
     private long journaledFrom() {
         return forcedOffset == Redo.UNKNOWN ? Long.MAX_VALUE : Math.max(forcedOffset, recoveryPoint);
@@ -363,7 +380,9 @@ public final class Recovery {
         if (epochsExact || epochsTorn) {
             // Compaction may have rewritten a segment that is not listed.
             if (limit == Long.MAX_VALUE && (!compacted || log.listed().sizeBytes() > 0)) {
-                inspection.gaplessFrom(recoveryPoint);
+                // With a journal, the batch at the log start was forced before the start moved.
+                long forced = forcedOffset == Redo.UNKNOWN ? 0 : Math.max(forcedOffset, logStart);
+                inspection.gaplessFrom(epochsTorn ? Math.max(recoveryPoint, forced) : recoveryPoint);
             }
         }
         Findings found;
