@@ -23,6 +23,9 @@ public interface PartitionCaller {
      */
     boolean runHere(Runnable mailbox);
 
+    /** Has this thread run a task soon. Any thread may call it. It returns false if this one has ended. */
+    boolean post(Runnable task);
+
     /** Sends with this thread lent if it is such a thread, and the work is small; otherwise just sends. */
     static void send(boolean small, Runnable send) {
         if (small && Thread.currentThread() instanceof PartitionCaller caller) {

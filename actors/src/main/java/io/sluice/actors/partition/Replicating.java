@@ -37,6 +37,7 @@ final class Replicating extends Phase {
     private final LogUpkeep upkeep;
     private final Tiering tiering;
     private final Repairs repairs;
+    private final ForceNotice forceNotice;
     private Term term = new Idle(null);
     private ReadablePartition handle;
     private boolean caughtUp;
@@ -51,6 +52,7 @@ final class Replicating extends Phase {
             throws IOException {
         super(actor, node, spec);
         this.store = store;
+        this.forceNotice = new ForceNotice(actor.getSelf());
         this.upkeep = new LogUpkeep(actor, node, spec, store);
         TierHost host = new TierHost(actor, node, spec.partition(), store);
         this.tiering = new Tiering(host, spec.partition(), store.isTiered());
@@ -58,8 +60,7 @@ final class Replicating extends Phase {
         this.repairs = new Repairs(
                 new PartitionRepairHost(host, node, spec.partition(), tiering, replication), spec.partition(), store);
         repairs.logChanged();
-        ActorRef<PartitionCommand> self = actor.getSelf();
-        store.onForced(() -> self.tell(PartitionEvent.Forced.INSTANCE));
+        store.onForced(forceNotice);
         replication.start();
     }
 
@@ -75,6 +76,9 @@ final class Replicating extends Phase {
     }
 
     private Behavior<PartitionCommand> dispatch(PartitionCommand message) throws IOException {
+        if (message == PartitionEvent.Flush.INSTANCE || message instanceof PartitionCommand.FetchAnswered) {
+            forceNotice.writes();
+        }
         if (message instanceof PartitionCommand.Append || message == PartitionEvent.Flush.INSTANCE) {
             term.onMessage(message);
         } else if (message == PartitionEvent.Forced.INSTANCE) {

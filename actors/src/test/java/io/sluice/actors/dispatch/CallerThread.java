@@ -69,6 +69,11 @@ public final class CallerThread extends Thread implements PartitionCaller, AutoC
     }
 
     @Override
+    public boolean post(Runnable task) {
+        return !round(task).isCompletedExceptionally();
+    }
+
+    @Override
     public void close() {
         interrupt();
     }

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.api;
 
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Executor;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import io.sluice.actors.dispatch.PartitionCaller;
@@ -21,6 +23,7 @@ public final class NetworkThread extends FastThreadLocalThread implements Partit
     }
 
     private Predicate<Runnable> runLater = mailbox -> false;
+    private volatile Executor loop;
     private boolean lends;
 
     private NetworkThread(ThreadGroup group, Runnable task, String name) {
@@ -32,8 +35,10 @@ public final class NetworkThread extends FastThreadLocalThread implements Partit
      *
      * @param runLater queues a mailbox on that loop, or returns false if the loop has ended
      */
-    public static void attach(Predicate<Runnable> runLater) {
-        ((NetworkThread) Thread.currentThread()).runLater = runLater;
+    public static void attach(Executor loop, Predicate<Runnable> runLater) {
+        NetworkThread thread = (NetworkThread) Thread.currentThread();
+        thread.loop = loop;
+        thread.runLater = runLater;
     }
 
     @Override
@@ -49,5 +54,15 @@ public final class NetworkThread extends FastThreadLocalThread implements Partit
     @Override
     public boolean runHere(Runnable mailbox) {
         return runLater.test(mailbox);
+    }
+
+    @Override
+    public boolean post(Runnable task) {
+        try {
+            loop.execute(task);
+            return true;
+        } catch (RejectedExecutionException ended) {
+            return false;
+        }
     }
 }

@@ -55,7 +55,7 @@ public final class ReplicaFetcher implements ReplicaFetches, RemoteAppends, Remo
                 new NetworkThread.Factory("sluice-replica-io"),
                 Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
         for (EventExecutor loop : group) {
-            loop.execute(() -> NetworkThread.attach(mailbox -> runLater(loop, mailbox)));
+            loop.execute(() -> NetworkThread.attach(loop, mailbox -> runLater(loop, mailbox)));
         }
         // Names are looked up here: that may take seconds, and nothing else waits for it.
         resolver = new ThreadPoolExecutor(

@@ -77,7 +77,7 @@ public final class KafkaListener implements AutoCloseable {
         for (EventExecutor loop : group) {
             LoopContext context = new LoopContext((EventLoop) loop, allocator);
             loops.put(loop, context);
-            loop.execute(() -> NetworkThread.attach(context::runLater));
+            loop.execute(() -> NetworkThread.attach(loop, context::runLater));
         }
         workers = new RequestWorkers(options.meters());
         blocking = pool("sluice-kafka-blocking", options.blockingThreads(), BLOCKING_QUEUE_MAX);

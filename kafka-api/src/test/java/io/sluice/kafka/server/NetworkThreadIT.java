@@ -57,7 +57,7 @@ class NetworkThreadIT {
         cluster.create(new NewTopic("zstd", 1, (short) 1).configs(Map.of("compression.type", "zstd")));
         loop = new DefaultEventLoop(new NetworkThread.Factory("network"));
         context = new LoopContext(loop, UnpooledByteBufAllocator.DEFAULT);
-        loop.execute(() -> NetworkThread.attach(context::runLater));
+        loop.execute(() -> NetworkThread.attach(loop, context::runLater));
     }
 
     @AfterAll
