@@ -20,6 +20,21 @@ srv_cpu() {
   awk "BEGIN{printf \"%.2f\", $t/$HZ}"
 }
 
+# The id and the clock ticks of each kernel thread that writes the page cache back or commits the file system's journal
+kernel_ticks() {
+  { cat /proc/[0-9]*/stat 2>/dev/null || true; } | awk '$2 ~ /^.(kworker|jbd2|xfsaild)/ {id = $1; sub(/.*[)] /, ""); print id, $12 + $13}'
+}
+
+# Their CPU seconds since an earlier output of kernel_ticks. Idle workers end, so each thread is compared with itself.
+kernel_cpu_since() {
+  awk -v hz="$HZ" 'NR == FNR {before[$1] = $2; next} {t += $2 - before[$1]} END{printf "%.2f", t / hz}' <(echo "$1") <(kernel_ticks)
+}
+
+# Bytes that the device of a folder has written
+disk_bytes() {
+  awk '{printf "%.0f", $7 * 512}' "/sys/dev/block/$(stat -c %Hd:%Ld "$1")/stat"
+}
+
 # resident MB of the same processes, together
 srv_rss() {
   local p t=0

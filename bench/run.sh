@@ -2,6 +2,7 @@
 # Fixed workloads against any broker that speaks Kafka's protocol; one JSON line per workload on stdout.
 # Usage: BENCH_LIBS=DIR SERVER_PID="PID.." bench/run.sh BOOTSTRAP LABEL
 #   BENCH_LOGS   folder for every tool's own output (default ./bench-logs)
+#   DISK         a folder on the broker's disk: each line also gets the kernel's CPU for writeback, and the bytes that the disk took
 #   RF           replication factor of the topics (default 1)
 #   TOPIC_CONFIG settings of the topics, as "KEY=VALUE .."
 #   WORKLOADS    names to run (default: w0 w1 w2 w3 w4 w5 w6 w8 w7 w9; w4 needs w2)
@@ -21,12 +22,18 @@ topic() { jrun io.sluice.bench.load.TopicTool "$bs" "$tag-$1" "$2" "$RF" "${topi
 measure() {
   local name=$1 rec=$2 size=$3; shift 3
   local c0 c1 t0 t1 rc=0 TIMEFORMAT='%U %S'
+  local extra=${EXTRA:-} k0 d0
+  [ -z "${DISK:-}" ] || { sync; k0=$(kernel_ticks) d0=$(disk_bytes "$DISK"); }
   sleep 2; c0=$(srv_cpu); t0=$(date +%s.%N)
   { time "$@" >"$logs/$name.log" 2>"$logs/$name.err"; rc=$?; } 2>"$logs/$name.time" || rc=$?
   t1=$(date +%s.%N); c1=$(srv_cpu)
+  if [ -n "${DISK:-}" ]; then
+    sync
+    extra+="${extra:+,}\"writeback_s\":$(kernel_cpu_since "$k0"),\"disk_bytes\":$(($(disk_bytes "$DISK") - d0)),\"record_bytes\":$((rec * size))"
+  fi
   local cc; cc=$(tail -1 "$logs/$name.time" | awk '{print $1+$2}')
   awk -v label="$label" -v name="$name" -v rec="$rec" -v size="$size" -v c0="$c0" -v c1="$c1" -v t0="$t0" -v t1="$t1" \
-      -v cc="$cc" -v rss="$(srv_rss)" -v rc="$rc" -v extra="${EXTRA:-}" -f "$here/json.awk" "$logs/$name.log"
+      -v cc="$cc" -v rss="$(srv_rss)" -v rc="$rc" -v extra="$extra" -f "$here/json.awk" "$logs/$name.log"
 }
 produce() { # NAME TOPIC RECORDS SIZE RATE PROPS..
   local name=$1 t=$2 rec=$3 size=$4 rate=$5; shift 5
