@@ -23,7 +23,13 @@ public final class KeyedLoad {
         int seconds = Integer.parseInt(arguments[5]);
         Path forces = Path.of(arguments[6]);
         try (PacedSender sender = new PacedSender(
-                arguments[0], arguments[1], Integer.parseInt(arguments[2]), rate * (warmup + seconds), rate, 100, Map.of())) {
+                arguments[0],
+                arguments[1],
+                Integer.parseInt(arguments[2]),
+                rate * (warmup + seconds),
+                rate,
+                100,
+                Map.of())) {
             CompletableFuture<Long> before = CompletableFuture.supplyAsync(
                     () -> forces.toFile().length(), CompletableFuture.delayedExecutor(warmup, TimeUnit.SECONDS));
             sender.run();

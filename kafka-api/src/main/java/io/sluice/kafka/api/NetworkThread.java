@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.api;
 
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.Executor;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import io.sluice.actors.dispatch.PartitionCaller;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Predicate;
 
 /** The thread of an event loop. It runs partitions for small work after reading it, so that no other thread has to wake up. */

@@ -41,7 +41,12 @@ class JournalSimulationTest {
     private static void run(long first, long seeds, Mistake mistake, Map<String, Long> census) {
         for (long seed = first; seed < first + seeds; seed++) {
             try {
-                new Simulation(seed, mistake, census, ONLY == null ? line -> {} : line -> System.out.println(line.get())).run();
+                new Simulation(
+                                seed,
+                                mistake,
+                                census,
+                                ONLY == null ? line -> {} : line -> System.out.println(line.get()))
+                        .run();
             } catch (AssertionError | IOException | RuntimeException broken) {
                 throw new AssertionError("seed " + seed + ": " + broken.getMessage(), broken);
             }

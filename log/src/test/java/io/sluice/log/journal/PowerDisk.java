@@ -104,7 +104,9 @@ final class PowerDisk implements LogFiles {
         inode.names.values().forEach(child -> losePower(child, random, kept));
         int least = Math.min(inode.stored.length, inode.cached.length);
         int between = least + random.nextInt(Math.abs(inode.stored.length - inode.cached.length) + 1);
-        int size = random.nextInt(4) == 0 ? between : random.nextDouble() < kept ? inode.cached.length : inode.stored.length;
+        int size = random.nextInt(4) == 0
+                ? between
+                : random.nextDouble() < kept ? inode.cached.length : inode.stored.length;
         inode.stored = Arrays.copyOf(inode.stored, size);
         inode.dirty.stream().filter(page -> random.nextDouble() < kept).forEach(inode::store);
         inode.dirty.clear();
@@ -264,8 +266,8 @@ final class PowerDisk implements LogFiles {
             operation();
             int end = at + buffer.remaining();
             if (end > inode.cached.length && isFull) {
- throw new DiskFullException("No space left on device", null);
-} else if (end > inode.cached.length) {
+                throw new DiskFullException("No space left on device", null);
+            } else if (end > inode.cached.length) {
                 inode.cached = Arrays.copyOf(inode.cached, end);
             }
             buffer.get(inode.cached, at, end - at);

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.journal;
 
-import io.sluice.log.LogSlice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.LogConfig;
 import io.sluice.log.LogModel;
+import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
 import io.sluice.log.PartitionLog;
 import io.sluice.log.TestConfig;
@@ -65,18 +65,24 @@ final class SimulatedPartition {
             return;
         }
         assertThat(view.damage()).as("damage of %s", folder).isEmpty();
-        assertThat(log.mayHaveLostEnd() && !mayHaveLost).as("%s is suspect", folder).isFalse();
+        assertThat(log.mayHaveLostEnd() && !mayHaveLost)
+                .as("%s is suspect", folder)
+                .isFalse();
         assertThat(view.logEndOffset()).as("the end of %s", folder).isGreaterThanOrEqualTo(acknowledged);
         long start = view.logStartOffset();
         List<LogModel.Entry> found = readAll(view);
         assertThat(start).as("the start of %s", folder).isGreaterThanOrEqualTo(startMin);
-        assertThat(written.stream().filter(batch -> batch.lastOffset() >= startMax && batch.lastOffset() < Math.min(start, acknowledged)))
+        assertThat(written.stream()
+                        .filter(batch ->
+                                batch.lastOffset() >= startMax && batch.lastOffset() < Math.min(start, acknowledged)))
                 .as("acknowledged batches below the start of %s", folder)
                 .isEmpty();
         written.removeIf(batch -> batch.lastOffset() >= view.logEndOffset());
         assertThat(found)
                 .as("the batches of %s", folder)
-                .isEqualTo(written.stream().filter(batch -> batch.lastOffset() >= start).toList());
+                .isEqualTo(written.stream()
+                        .filter(batch -> batch.lastOffset() >= start)
+                        .toList());
         found.forEach(batch -> assertThat(view.epochAt(batch.lastOffset()))
                 .as("the epoch at %d of %s", batch.lastOffset(), folder)
                 .isEqualTo(batch.leaderEpoch()));
@@ -91,7 +97,9 @@ final class SimulatedPartition {
             List<LogModel.Entry> batches = LogModel.read(slice.copy());
             slice.release();
             found.addAll(batches);
-            offset = batches.isEmpty() ? Long.MAX_VALUE : batches.get(batches.size() - 1).lastOffset() + 1;
+            offset = batches.isEmpty()
+                    ? Long.MAX_VALUE
+                    : batches.get(batches.size() - 1).lastOffset() + 1;
         }
         return found;
     }
@@ -99,8 +107,13 @@ final class SimulatedPartition {
     @Override
     public String toString() {
         return folder.getFileName() + (forces ? "" : " (os)") + " acknowledged " + acknowledged + ", written "
-                + written.stream().map(batch -> batch.baseOffset() + "-" + batch.lastOffset() + "/e" + batch.leaderEpoch()).toList()
-                + (log == null ? "" : ", open from " + log.view().logStartOffset() + " to " + log.view().logEndOffset());
+                + written.stream()
+                        .map(batch -> batch.baseOffset() + "-" + batch.lastOffset() + "/e" + batch.leaderEpoch())
+                        .toList()
+                + (log == null
+                        ? ""
+                        : ", open from " + log.view().logStartOffset() + " to "
+                                + log.view().logEndOffset());
     }
 
     private void acknowledge() {

@@ -58,8 +58,8 @@ final class Simulation {
             }
             trace.accept(() -> "the process ends during " + activity + ": " + partitions);
             if (disk.failedForces > failedBefore) {
- partitions.forEach(SimulatedPartition::forceHasFailed);
-}
+                partitions.forEach(SimulatedPartition::forceHasFailed);
+            }
             interleaves = false;
             if (random.nextInt(4) > 0 && !(disk.failedForces > failedBefore && random.nextBoolean())) {
                 census.merge(activity, 1L, Long::sum);
