@@ -54,6 +54,7 @@ writes() { # NODES LABEL
   BROKER=${2%-forced}
   [ "$BROKER" = "$2" ] || config=flush.messages=1
   fresh
+  # shellcheck disable=SC2119 # The nodes run with their defaults.
   if [ "$1" = 1 ]; then one_node; else nodes_start; fi
   fill_page_cache "$DATA/cache"
   DISK=$out RF=$1 TOPIC_CONFIG=$config SCALE=$scale WORKLOADS="w0 $workloads" SERVER_PID=$(pids) BENCH_LOGS=$out/logs-$1 \
