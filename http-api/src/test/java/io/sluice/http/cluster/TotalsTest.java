@@ -61,7 +61,7 @@ class TotalsTest {
                 Node.class.getClassLoader(),
                 new Class<?>[] {Node.class},
                 (self, method, with) -> switch (method.getName()) {
-                    case "metadata" -> stub(MetadataImage.class, Map.of("topics", topics));
+                    case "metadata" -> stub(MetadataImage.class, Map.of("topics", topics, "possibleLosses", List.of()));
                     case "liveBrokers" -> Set.of(1, 2);
                     case "leadership" -> new Leadership(inSync.get(with[0]).get(0), 0);
                     case "leader" -> inSync.get(with[0]).get(0) == id ? handle : null;
