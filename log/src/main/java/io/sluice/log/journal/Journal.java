@@ -295,7 +295,7 @@ public final class Journal implements AutoCloseable {
         execute(threads.forces(), () -> {
             try {
                 checkpoint();
-            } catch (IOException | UncheckedIOException failed) {
+            } catch (IOException failed) {
                 fail(failed);
             }
         });
@@ -348,7 +348,7 @@ public final class Journal implements AutoCloseable {
     }
 
     /** After a failed force the kernel may have dropped the pages, so another attempt would succeed falsely. */
-    private void fail(Exception cause) {
+    private void fail(Throwable cause) {
         synchronized (lock) {
             if (failure != null) {
                 return;
@@ -362,9 +362,16 @@ public final class Journal implements AutoCloseable {
         allLogs().forEach(JournaledLog::tell);
     }
 
-    private static void execute(Executor executor, Runnable task) {
+    /** A task that ended halfway would leave its logs waiting for ever. */
+    private void execute(Executor executor, Runnable task) {
         try {
-            executor.execute(task);
+            executor.execute(() -> {
+                try {
+                    task.run();
+                } catch (RuntimeException | OutOfMemoryError failed) {
+                    fail(failed);
+                }
+            });
         } catch (RejectedExecutionException stopping) {
             LOG.debug("the node stops, and closing its logs forces them");
         }
