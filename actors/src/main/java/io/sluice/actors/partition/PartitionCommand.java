@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
+import io.sluice.actors.dispatch.DiskWork;
 import io.sluice.actors.dispatch.Weighed;
 import io.sluice.actors.repair.GiveUpResult;
 import io.sluice.actors.repair.RepairAnswer;
@@ -84,7 +85,7 @@ public sealed interface PartitionCommand
      *
      * @param jump the number of the {@link LossJump}; 0 if the offsets stay
      */
-    record SetConfirmed(int epoch, int jump) implements PartitionCommand {}
+    record SetConfirmed(int epoch, int jump) implements PartitionCommand, DiskWork {}
 
     /** A broker is said to lead an epoch. It may be over by now. */
     record LeaderKnown(int broker, int epoch) implements PartitionCommand {}
@@ -111,12 +112,7 @@ public sealed interface PartitionCommand
     record FetchInterrupted(int broker) implements PartitionCommand {}
 
     /** The topic's configuration has changed. */
-    record Configure(LogConfig config) implements PartitionCommand, Weighed {
-        @Override
-        public boolean isLarge() {
-            return true;
-        }
-    }
+    record Configure(LogConfig config) implements PartitionCommand, DiskWork {}
 
     /**
      * Answer who waits, remove the files, stop.
@@ -153,12 +149,12 @@ public sealed interface PartitionCommand
     }
 
     /** Time to look at retention, rolling and expiry. */
-    enum Maintain implements PartitionCommand {
+    enum Maintain implements PartitionCommand, DiskWork {
         INSTANCE
     }
 
     /** Time to look whether there is enough to compact. */
-    enum Compact implements PartitionCommand {
+    enum Compact implements PartitionCommand, DiskWork {
         INSTANCE
     }
 
@@ -167,12 +163,7 @@ public sealed interface PartitionCommand
      *
      * @param roll also complete the active segment, so that it can be uploaded
      */
-    record FreeDisk(long beforeOffset, boolean roll) implements PartitionCommand, Weighed {
-        @Override
-        public boolean isLarge() {
-            return true;
-        }
-    }
+    record FreeDisk(long beforeOffset, boolean roll) implements PartitionCommand, DiskWork {}
 
     /** Batches or a marker to write. A class, not a record: it is claimed once, by the actor or by a caller who sees that the actor stops. */
     final class Append implements PartitionCommand, Weighed {
@@ -256,12 +247,7 @@ public sealed interface PartitionCommand
 
     /** See {@link PartitionHandle#deleteRecords}. */
     record DeleteRecords(long beforeOffset, Once<PartitionHandle.DeleteRecordsReply> reply)
-            implements PartitionCommand, Weighed {
-        @Override
-        public boolean isLarge() {
-            return true;
-        }
-    }
+            implements PartitionCommand, DiskWork {}
 
     /** See {@link PartitionHandle#describeProducers}. */
     record DescribeProducers(Once<Consumer<List<PartitionHandle.ProducerInfo>>> reply) implements PartitionCommand {}
@@ -307,15 +293,10 @@ public sealed interface PartitionCommand
     }
 
     /** @param recorded gets true when the findings are published, or false if the segment must be checked again */
-    record RecordCheck(SegmentCheck check, Consumer<Boolean> recorded) implements Repair, Weighed {
+    record RecordCheck(SegmentCheck check, Consumer<Boolean> recorded) implements Repair, DiskWork {
         @Override
         public void dismiss() {
             recorded.accept(false);
-        }
-
-        @Override
-        public boolean isLarge() {
-            return true;
         }
     }
 
@@ -325,7 +306,7 @@ public sealed interface PartitionCommand
     }
 
     /** Give up the damaged offsets in [from, to) of which no copy can be found. */
-    record GiveUp(long from, long to, Consumer<GiveUpResult> reply) implements Repair {
+    record GiveUp(long from, long to, Consumer<GiveUpResult> reply) implements Repair, DiskWork {
         @Override
         public void dismiss() {
             reply.accept(GiveUpResult.refused("the replica's log is not open"));

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
+import io.sluice.actors.dispatch.DiskWork;
 import io.sluice.actors.dispatch.Weighed;
 import io.sluice.actors.replication.ReplicaState;
 import io.sluice.actors.tier.TierStep;
@@ -33,6 +34,9 @@ sealed interface PartitionEvent extends PartitionCommand {
     enum Seek implements PartitionEvent {
         INSTANCE
     }
+
+    /** An answer that may cut the log or move its start comes again in this form. The delay is like one of the network. */
+    record AnsweredForDisk(PartitionCommand.FetchAnswered fetched) implements PartitionEvent, DiskWork {}
 
     /** A snapshot of the leader's is here; {@code failure} says why not, or is null. */
     record SnapshotFetched(String failure) implements PartitionEvent {}
@@ -89,15 +93,10 @@ sealed interface PartitionEvent extends PartitionCommand {
     }
 
     /** A compaction has run. */
-    record Compacted(PartitionStore.CompactionRun run, Throwable failure) implements PartitionEvent {}
+    record Compacted(PartitionStore.CompactionRun run, Throwable failure) implements PartitionEvent, DiskWork {}
 
     /** A step of tiering or of a repair has ended, or a pause is over. The completion may delete files. */
-    record TierStepDone(TierStep.Completion completion) implements PartitionEvent, Weighed {
-        @Override
-        public boolean isLarge() {
-            return true;
-        }
-    }
+    record TierStepDone(TierStep.Completion completion) implements PartitionEvent, DiskWork {}
 
     /** Somebody waits to know whether this leader still leads. */
     enum ConfirmEpoch implements PartitionEvent {

@@ -49,6 +49,8 @@ abstract class Phase extends AbstractOnMessageBehavior<PartitionCommand> {
     static void dismiss(PartitionCommand message) {
         if (message instanceof PartitionCommand.FetchAnswered fetched) {
             fetched.release().run();
+        } else if (message instanceof PartitionEvent.AnsweredForDisk again) {
+            dismiss(again.fetched());
         } else if (message instanceof PartitionCommand.Repair repair) {
             repair.dismiss();
         }

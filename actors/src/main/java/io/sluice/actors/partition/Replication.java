@@ -260,7 +260,13 @@ final class Replication {
             owner.fetched(fetch.from(), fetch.fetch().offset());
             perform(core.receive(fetch.from(), fetch.fetch()));
         } else if (message instanceof PartitionCommand.FetchAnswered fetched) {
-            onFetchAnswered(fetched);
+            if (replicaLog.mayForce(fetched.answer()) || core.role() == ReplicaCore.Role.CATCHING_UP) {
+                actor.getSelf().tell(new PartitionEvent.AnsweredForDisk(fetched));
+            } else {
+                onFetchAnswered(fetched);
+            }
+        } else if (message instanceof PartitionEvent.AnsweredForDisk again) {
+            onFetchAnswered(again.fetched());
         } else if (message instanceof PartitionCommand.FromReplica replica) {
             retryMs = RETRY_MIN_MS;
             perform(core.receive(replica.from(), replica.message()));

@@ -3,6 +3,7 @@ package io.sluice.actors.partition;
 
 import io.sluice.actors.repair.FetchCheck;
 import io.sluice.actors.replication.ReplicaLog;
+import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.actors.tier.Tiering;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
@@ -133,6 +134,14 @@ public record StoredReplicaLog(PartitionStore store, Tiering tiering) implements
                 // The leader's next answer tells the start again.
             }
         });
+    }
+
+    /** Whether a leader's answer may do more than append, and so wait for the disk. */
+    boolean mayForce(ReplicaMessage.Answer answer) {
+        LogView view = store.view();
+        return !(answer instanceof ReplicaMessage.Records records)
+                || records.logStart() > view.logStartOffset()
+                || (records.tier().isTiered() && !records.tier().equals(view.tier()));
     }
 
     /** Prepares what a leader has sent. Null if that is no whole batch. */

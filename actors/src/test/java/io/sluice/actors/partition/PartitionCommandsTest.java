@@ -128,6 +128,10 @@ class PartitionCommandsTest {
                         new ReplicaMessage.Records(0, 1, 0, 0, 0, false, TierMark.NONE),
                         ByteBuffer.allocate(0),
                         ANSWERS::incrementAndGet));
+        all.put(
+                PartitionEvent.AnsweredForDisk.class,
+                () -> new PartitionEvent.AnsweredForDisk((PartitionCommand.FetchAnswered)
+                        all.get(PartitionCommand.FetchAnswered.class).get()));
         all.put(PartitionCommand.FetchInterrupted.class, () -> new PartitionCommand.FetchInterrupted(2));
         all.put(
                 PartitionEvent.Enrolled.class,
@@ -247,6 +251,7 @@ class PartitionCommandsTest {
             PartitionCommand.ConfirmLeads.class,
             PartitionCommand.Pin.class,
             PartitionCommand.FetchAnswered.class,
+            PartitionEvent.AnsweredForDisk.class,
             PartitionEvent.Compacted.class);
 
     private static void collect(Class<?> sealed, Set<String> leaves) {

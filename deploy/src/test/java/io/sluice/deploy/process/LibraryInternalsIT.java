@@ -35,6 +35,7 @@ class LibraryInternalsIT {
             Http2Connections Http2Ext
             Http2Connections TelemetrySpi
             MergedSources InternalFixedKeyRecordFactory
+            PartitionMailbox Mailbox
             PartitionedScan InternalFixedKeyRecordFactory
             ResponseEntries setAccessible
             SocketHandshake UpgradeToOtherProtocolResponseHeader
@@ -45,7 +46,7 @@ class LibraryInternalsIT {
 
     /** Scala's private classes are public in bytecode, and not all have an annotation. */
     private static final Pattern AKKA = Pattern.compile(
-            "akka\\.(.*\\.(impl|internal)\\.|remote\\.(Remote|artery\\.(?!tcp\\.SSL))|actor\\.SchedulerException)");
+            "akka\\.(.*\\.(impl|internal)\\.|remote\\.(Remote|artery\\.(?!tcp\\.SSL))|actor\\.SchedulerException|dispatch\\.Mailbox$)");
 
     /** The interfaces for headers have no other implementation, and the generated messages extend the hash collections. */
     private static final Pattern KAFKA = Pattern.compile(
