@@ -136,7 +136,8 @@ test('notes say what would not survive the loss of a node', () => {
   assert.equal(notes([1, 2, 3]), '');
   assert.equal(notes(null), '');
   assert.match(notes([1], 5, [true]), /^One node has no redundancy[^|]*$/);
-  assert.match(notes([4], 2), /voter 4 is lost.*voters 4,1,2\.\|2 topics have one replica.*--replicas 3/);
+  assert.match(notes([4], 2), /voter 4 is lost.*voters 4,1,2\.\|2 topics have one replica.*cluster status/);
+  assert.match(notes([1, 2, 3], 2, [true, true, true]), /^2 topics have one replica.*--all --replicas 3/);
   assert.match(notes([1, 2], 0, [true, true]), /voter 1 or 2 is lost. Run three nodes/);
   assert.match(notes([1, 2, 3], 0, [true, false, true]), /voter 1 or 3 is lost. Start the others/);
   const three = [1, 2, 3].map((node) => ({ node, live: true }));

@@ -50,9 +50,9 @@ record Redundancy(List<Integer> voters, int singleReplicaTopics, List<String> li
             lines.add("voters not checked: " + Failures.line(e));
         }
         if (!single.isEmpty() && nodes.registered().size() > 1) {
-            lines.add(plural(single.size(), "topic") + " with one replica (" + ClusterStatus.some(single)
-                    + "): sluice topics configure " + (single.size() == 1 ? single.get(0) : "--all") + " --replicas "
-                    + Math.min(NODES_NEEDED, nodes.registered().size()));
+            int replicas = Math.min(NODES_NEEDED, nodes.registered().size());
+            lines.add(plural(single.size(), "topic") + " with one replica (" + ClusterStatus.some(single) + "): "
+                    + raising(single, topics, replicas));
         }
         try {
             List<String> names = needingAllReplicas(connection, admin, topics);
@@ -65,6 +65,15 @@ record Redundancy(List<Integer> voters, int singleReplicaTopics, List<String> li
             lines.add("min.insync.replicas not checked: " + Failures.line(e));
         }
         return new Redundancy(voters, single.size(), lines);
+    }
+
+    /** {@code --all} would take replicas from a topic that has more. */
+    static String raising(List<String> single, Collection<TopicDescription> topics, int replicas) {
+        boolean lowers = topics.stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .anyMatch(partition -> partition.replicas().size() > replicas);
+        String which = single.size() == 1 ? single.get(0) : lowers ? "TOPIC" : "--all";
+        return "sluice topics configure " + which + " --replicas " + replicas;
     }
 
     private static List<String> needingAllReplicas(

@@ -110,10 +110,13 @@ export function redundancy({ voters, singleReplicaTopics: single, topicsNeedingA
   const grow = proposed.length < 3 ? 'Run three nodes, and name them in sluice cluster voters.'
     : `Run sluice cluster voters ${proposed.join(',')}.`;
   const cure = voting.length < voters.length ? 'Start the others, or replace them with sluice cluster voters.' : grow;
+  // With more nodes, --all could lower a topic that has more than three replicas.
+  const raise = all.length > 3 ? 'Run sluice cluster status for the command that adds replicas.'
+    : `Run sluice topics configure --all --replicas ${all.length}.`;
   return [
     voting.length - 1 <= voters.length / 2 && `The cluster stops if voter ${voting.join(' or ')} is lost. ${cure}`,
     single > 0 && `${plural(single, 'topic')} ${be(single, 'has', 'have')} one replica, and would not survive the loss `
-      + `of a node. Run sluice topics configure --all --replicas ${Math.min(3, all.length)}.`,
+      + `of a node. ${raise}`,
     strict > 0 && `Writes to ${plural(strict, 'topic')} stop if a node is lost: min.insync.replicas needs every `
       + 'replica. Add a replica, or lower that setting. Run sluice cluster status for the names.',
   ].filter(Boolean);
