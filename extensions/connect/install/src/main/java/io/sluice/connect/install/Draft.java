@@ -4,8 +4,6 @@ package io.sluice.connect.install;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -48,11 +46,8 @@ final class Draft {
                 return;
             }
             Files.createDirectories(file.getParent());
-            try (FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-                transfer(origin, content, Channels.newOutputStream(out));
-                if (isJar(file)) {
-                    out.force(false);
-                }
+            try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
+                transfer(origin, content, out);
             }
         } catch (FileAlreadyExistsException twice) {
             throw InstallFailure.failed(origin + ": the plugin would have two files named " + name + "; remove one");

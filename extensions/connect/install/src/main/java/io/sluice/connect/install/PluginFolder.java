@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  */
 final class PluginFolder implements AutoCloseable {
     private static final boolean ROOT = "root".equals(System.getProperty("user.name"));
+    private static final boolean WINDOWS = System.getProperty("os.name").startsWith("Windows");
 
     private final Path path;
     private final Path work;
@@ -97,15 +98,29 @@ final class PluginFolder implements AutoCloseable {
     void put(String name, Draft draft) throws IOException {
         for (Path file : tree(draft.folder())) {
             inheritOwner(file, path);
+            force(file);
         }
         if (Files.exists(plugin(name), LinkOption.NOFOLLOW_LINKS)) {
             remove(name);
         }
         Files.move(draft.folder(), plugin(name), StandardCopyOption.ATOMIC_MOVE);
+        force(path);
     }
 
     void remove(String name) throws IOException {
         Files.move(plugin(name), work.resolve("old"), StandardCopyOption.ATOMIC_MOVE);
+        force(path);
+    }
+
+    /** Windows can't open a folder, and needs no force of its entries. */
+    private static void force(Path file) throws IOException {
+        boolean isFolder = Files.isDirectory(file);
+        if (!isFolder || !WINDOWS) {
+            try (FileChannel channel =
+                    FileChannel.open(file, isFolder ? StandardOpenOption.READ : StandardOpenOption.WRITE)) {
+                channel.force(true);
+            }
+        }
     }
 
     @Override
@@ -122,6 +137,7 @@ final class PluginFolder implements AutoCloseable {
             create(folder.getParent());
             Files.createDirectories(folder);
             inheritOwner(folder, folder.getParent());
+            force(folder.getParent());
         }
     }
 

@@ -24,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.SortedSet;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordingFile;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.apache.commons.compress.archivers.zip.UnixStat;
@@ -45,6 +47,25 @@ class InstallFromFilesTest {
     @BeforeEach
     void aMachine(@TempDir Path folder) throws Exception {
         machine = new Machine(folder);
+    }
+
+    @Test
+    void aPluginIsOnDiskWhenTheCommandEnds() throws Exception {
+        machine.write("shop.zip", zip(Map.of("lib/shop.jar", jar(Sink.class), "LICENSE", text("free"))));
+        Path events = machine.path("forces.jfr");
+
+        try (Recording recording = new Recording()) {
+            recording.enable("jdk.FileForce").withoutThreshold();
+            recording.start();
+            machine.install(machine.path("shop.zip")).succeeded();
+            recording.dump(events);
+        }
+
+        assertThat(RecordingFile.readAllEvents(events))
+                .extracting(
+                        force -> Path.of(force.getString("path")).getFileName().toString())
+                .contains("LICENSE")
+                .containsSubsequence("shop.jar", "lib", "new", "plugins");
     }
 
     @ParameterizedTest
