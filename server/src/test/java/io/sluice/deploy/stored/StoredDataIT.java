@@ -11,6 +11,7 @@ import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.share.ShareResponse;
 import io.sluice.cluster.metadata.ClusterImage;
+import io.sluice.cluster.metadata.DefaultReplicas;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.security.DerivedLogins;
 import io.sluice.cluster.security.EngineResources;
@@ -88,6 +89,26 @@ class StoredDataIT {
                     .map(loss -> image.topic(loss.topicId()).orElseThrow().name())
                     .contains("codecs")
                     .doesNotContain("empty");
+        }
+    }
+
+    @Test
+    void theJournalThePossibleLossesAndTheDefaultReplicasOfFormat2AreRead(@TempDir Path data) throws Exception {
+        StoredVersion.unpack("version-2", data);
+
+        try (SluiceBroker broker = start(data)) {
+            List<String> contents = StoredContents.of(broker.bootstrap());
+
+            assertThat(contents).contains("codecs-0 from 0 to " + (OffsetJumps.SIZE + 15), "forced-0 from 0 to 3");
+            MetadataImage image = broker.broker().node().metadata();
+            assertThat(image.possibleLosses())
+                    .map(loss -> image.topic(loss.topicId()).orElseThrow().name())
+                    .contains("codecs")
+                    .doesNotContain("forced");
+            assertThat(image.topics().values())
+                    .filteredOn(DefaultReplicas::appliesTo)
+                    .extracting(topic -> topic.name())
+                    .containsExactly("forced");
         }
     }
 
