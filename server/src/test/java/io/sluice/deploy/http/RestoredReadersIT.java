@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.http;
 
+import io.sluice.cluster.group.Backlog;
+import java.util.Objects;
 import static io.sluice.deploy.http.Rest.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -113,8 +115,9 @@ class RestoredReadersIT {
         assertThat(firstEventFrom(4)).contains("\"value\":\"c\"");
         assertThat(new Readers(REST, broker, "pay", Isolation.READ_COMMITTED).all(all.size()))
                 .allSatisfy((way, read) -> assertThat(read).as(way).isEqualTo(all));
-        assertThat(broker.broker().node().backlogs().from("pay", 0, 1).get().records(1))
-                .isEqualTo(3);
+        // The leader can't tell until it has loaded the manifest, which the readers above may not have needed from it.
+        Backlog backlog = await("the backlog").until(() -> broker.broker().node().backlogs().from("pay", 0, 1).get(), Objects::nonNull);
+        assertThat(backlog.records(1)).isEqualTo(3);
 
         ask("PATCH", "/v1/queues/work", "{'configs':{'share.auto.offset.reset':'earliest'}}", 200);
         List<String> shared = new ArrayList<>();
