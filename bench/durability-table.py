@@ -14,10 +14,12 @@ WORKLOADS = {
     "w2": ("1 KiB, 6 partitions", WRITES),
     "w7": ("1 KiB, 1,000 partitions", WRITES),
     "w8": ("one record in each request", WRITES),
-    "w4": ("read a backlog", {"mb_s": "MB/s"}),
+    "w4": ("read a backlog", {"fetch_mb_s": "MB/s"}),
     "w5-acksall": ("from producer to consumer", LATENCY),
     "slow-10": ("a slow disk, 10 partitions", SLOW),
     "slow-1000": ("a slow disk, 1,000 partitions", SLOW),
+    "start-kill": ("a start after `kill -9`", {"start_ms": "ms"}),
+    "start-cut": ("a start after a power cut", {"start_ms": "ms"}),
 }
 
 

@@ -3,6 +3,7 @@ package io.sluice.system.cluster;
 
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.testing.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,21 +13,6 @@ import java.util.Optional;
 
 /** An ext4 in an image file, which can lose all that was not forced to it. The kernel detaches its loop device when it is unmounted. */
 final class LoopDisk {
-    /**
-     * The script calls EXT4_IOC_SHUTDOWN without a flush of the journal, which Java 17 cannot. That would stop any ext4, also the machine's own, so
-     * the script first checks that the open folder lies in the image.
-     */
-    private static final String SHUT_DOWN = """
-            import fcntl, os, struct, sys
-            root, image = sys.argv[1:]
-            folder = os.open(root, os.O_RDONLY | os.O_DIRECTORY)
-            device = os.fstat(folder).st_dev
-            backing = f"/sys/dev/block/{os.major(device)}:{os.minor(device)}/loop/backing_file"
-            if not os.path.exists(backing) or not os.path.samefile(open(backing).read().rstrip("\\n"), image):
-                sys.exit(f"{root} is not a mount of {image}")
-            fcntl.ioctl(folder, 0x8004587D, struct.pack("I", 2))
-            """;
-
     private final Path image;
     private final Path root;
     private final Thread unmountAtExit;
@@ -66,7 +52,8 @@ final class LoopDisk {
 
     /** From now on nothing reaches the image. */
     void cutPower() {
-        Shell.run("python3", "-c", SHUT_DOWN, root.toString(), image.toString());
+        Shell.run(
+                "python3", Checkout.file("testing/system/cut-power.py").toString(), root.toString(), image.toString());
     }
 
     /** Mounts what has reached the image. It waits until the killed processes have closed their files. */
