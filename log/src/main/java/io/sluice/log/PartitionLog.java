@@ -103,6 +103,7 @@ public final class PartitionLog implements AutoCloseable {
             LogCompaction.recover(context, folder);
             Recovered recovered = Recovery.recover(context, folder, config.compact(), redo.forcedOffset());
             log = new PartitionLog(context, folder, config, recovered, journal);
+            log.deleteIfEmpty();
             log.mayHaveLostEnd |= !JournalReplay.run(log, redo) || redo.isIncomplete();
             log.writer.forcing().begin(config, !redo.writes().isEmpty());
             return log;
@@ -310,8 +311,13 @@ public final class PartitionLog implements AutoCloseable {
                 throw e;
             }
         }
+        deleteIfEmpty();
+    }
+
+    /** A lower epoch may follow, which must not share a file with the deleted records. */
+    private void deleteIfEmpty() throws IOException {
         if (writer.logEndOffset() == logStartOffset) {
-            deleteOldSegments(); // A lower epoch may follow, which must not share a file with the deleted records.
+            deleteOldSegments();
         }
     }
 
@@ -506,11 +512,7 @@ public final class PartitionLog implements AutoCloseable {
         return compaction.purgedBefore();
     }
 
-    /**
-     * A check of the segment that holds an offset, or of the first one: run it on any thread, then {@link #recordCheck} it.
-     *
-     * @return null at or beyond the log's end
-     */
+    /** A check of the segment at an offset, or of the first; null at the log's end. Run it on any thread, then {@link #recordCheck} it. */
     public SegmentCheck planCheck(long offset) {
         return repair.planCheck(offset);
     }

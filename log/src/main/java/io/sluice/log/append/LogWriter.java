@@ -161,7 +161,7 @@ public final class LogWriter {
                 while (end < pending.bufferCount() && !pending.rollBefore(end)) {
                     end++;
                 }
-                writeOne(first, end, endBefore, config);
+                writeOne(first, end, endBefore, logStartOffset, config);
                 first = end;
             }
             mustForce =
@@ -250,9 +250,9 @@ public final class LogWriter {
         }
     }
 
-    private void writeOne(int first, int end, long settledEnd, LogConfig config) throws IOException {
+    private void writeOne(int first, int end, long settledEnd, long logStart, LogConfig config) throws IOException {
         if (pending.rollBefore(first) || segments.active().sizeBytes() == 0) {
-            beginSegment(pending.baseOffset(pending.firstBatch(first)), settledEnd);
+            beginSegment(pending.baseOffset(pending.firstBatch(first)), settledEnd, logStart);
         }
         Segment active = segments.active();
         ByteBuffer[] buffers = pending.buffers();
@@ -280,13 +280,15 @@ public final class LogWriter {
     }
 
     /** A gap that a follower copies becomes part of the new segment, because one between segments must be listed at once. */
-    private void beginSegment(long firstOffset, long settledEnd) throws IOException {
+    private void beginSegment(long firstOffset, long settledEnd, long logStart) throws IOException {
         Segment active = segments.active();
         long baseOffset = firstOffset;
         if (active.sizeBytes() > 0 || segments.array().length > 1) {
             durability.beforeNextSegment(segments, settledEnd);
             long previousEnd = active.sizeBytes() > 0 ? logEndOffset : active.baseOffset();
             baseOffset = firstOffset - previousEnd <= MAX_LEADING_GAP ? previousEnd : firstOffset;
+        } else if (active.baseOffset() > logStart && firstOffset - active.baseOffset() <= MAX_LEADING_GAP) {
+            baseOffset = active.baseOffset(); // Only the name of this empty segment tells where the log ends.
         }
         if (baseOffset > active.baseOffset()) {
             roll(baseOffset, settledEnd);

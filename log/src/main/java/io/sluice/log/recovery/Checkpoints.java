@@ -237,7 +237,7 @@ public final class Checkpoints {
         LogFolder essential = folder.essential();
         beforeWrite(essential);
         if (recoveryPoint > offset) {
-            essential.writeRecoveryPoint(offset);
+            essential.lowerRecoveryPoint(offset);
             recoveryPoint = offset;
         }
         exactFrom = Math.min(exactFrom, offset);

@@ -115,6 +115,11 @@ public final class LogFolder {
         writeValues(RECOVERY_POINT, false, offset);
     }
 
+    /** A power loss must not bring back the higher one, which would vouch for records that are cut or not forced. */
+    void lowerRecoveryPoint(long offset) throws IOException {
+        writeValues(RECOVERY_POINT, true, offset);
+    }
+
     /** @return null if there is no history, or it is damaged */
     LeaderEpochHistory readEpochs() throws IOException {
         Path file = folder.resolve(EPOCHS);

@@ -140,6 +140,8 @@ public final class Recovery {
         }
         if (!clean && forcedOffset != Redo.UNKNOWN) {
             settleTail();
+        } else if (!clean && context.journal() != null && !segments.isEmpty()) {
+            forceEnd();
         }
         boolean rebuilds = stored == null || beginsTooLate(stored);
         if (rebuilds) {
@@ -325,12 +327,16 @@ public final class Recovery {
         if (last == null && endOffset == 0) {
             folder.deleteEpochs(); // Without the journal, a later start would take them for a sign of lost segments.
         } else if (last != null && (last.sizeBytes() == 0 || recoveryPoint >= endOffset)) {
-            // The process may have died within a truncation, and no unforced record leads to a force.
-            try (LogFile file = files.create(last.path())) {
-                file.force();
-            }
-            files.forceDirectory(path);
+            forceEnd(); // No unforced record leads to a force.
         }
+    }
+
+    /** The process may have died within a truncation, and a power loss must not bring back what that has cut. */
+    private void forceEnd() throws IOException {
+        try (LogFile file = files.create(segments.get(segments.size() - 1).path())) {
+            file.force();
+        }
+        files.forceDirectory(path);
     }
 
     /** From this offset on, the journal has every acknowledged record that a power loss can take from the segments. */
@@ -377,12 +383,12 @@ public final class Recovery {
             inspection.exactEpochsFrom(hasList ? 0 : recoveryPoint);
         }
         // After a power loss, it is better to lose an unforced last batch than to believe a gap before it.
-        if (epochsExact || epochsTorn) {
+        // With a journal, that batch may have been forced and acknowledged before the history was replaced.
+        if (epochsExact || (epochsTorn && forcedOffset == Redo.UNKNOWN)) {
             // Compaction may have rewritten a segment that is not listed.
             if (limit == Long.MAX_VALUE && (!compacted || log.listed().sizeBytes() > 0)) {
-                // With a journal, the batch at the log start was forced before the start moved.
-                long forced = forcedOffset == Redo.UNKNOWN ? 0 : Math.max(forcedOffset, logStart);
-                inspection.gaplessFrom(epochsTorn ? Math.max(recoveryPoint, forced) : recoveryPoint);
+                // A power loss can undo a move of the recovery point, and keep the history that relies on it.
+                inspection.gaplessFrom(Math.max(recoveryPoint, forcedOffset));
             }
         }
         Findings found;

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@code -Dsluice.simulation.seeds=N} makes it N runs, and {@code -Dsluice.simulation.seed=N} shows run N. */
@@ -30,6 +31,18 @@ class JournalSimulationTest {
         System.out.printf("journal: %,d runs, power losses during %s%n", SEEDS, census);
         assertThat(census)
                 .containsKeys("a checkpoint or a large append", "a truncation", "a replay", "a failed force", "a stop");
+    }
+
+    @ParameterizedTest(name = "{1}")
+    @CsvSource({
+        "6774, a killed truncation of a log that does not force",
+        "9058, a large append after a gap and before a torn history",
+        "53770, a truncation below the recovery point",
+        "68977, a gap after an empty first segment",
+        "29923, an append to a segment whose deletion was interrupted"
+    })
+    void aRareFaultLosesNothing(long seed, String fault) {
+        run(seed, 1, Mistake.NONE, new TreeMap<>());
     }
 
     @ParameterizedTest

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.http;
 
-import io.sluice.cluster.group.Backlog;
-import java.util.Objects;
 import static io.sluice.deploy.http.Rest.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.actors.subscription.Isolation;
+import io.sluice.cluster.group.Backlog;
 import io.sluice.deploy.registry.PatientRegistry;
 import io.sluice.deploy.testing.SluiceBroker;
 import io.sluice.log.OffsetJumps;
@@ -20,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -116,7 +116,8 @@ class RestoredReadersIT {
         assertThat(new Readers(REST, broker, "pay", Isolation.READ_COMMITTED).all(all.size()))
                 .allSatisfy((way, read) -> assertThat(read).as(way).isEqualTo(all));
         // The leader can't tell until it has loaded the manifest, which the readers above may not have needed from it.
-        Backlog backlog = await("the backlog").until(() -> broker.broker().node().backlogs().from("pay", 0, 1).get(), Objects::nonNull);
+        Backlog backlog = await("the backlog")
+                .until(() -> broker.broker().node().backlogs().from("pay", 0, 1).get(), Objects::nonNull);
         assertThat(backlog.records(1)).isEqualTo(3);
 
         ask("PATCH", "/v1/queues/work", "{'configs':{'share.auto.offset.reset':'earliest'}}", 200);
