@@ -8,7 +8,6 @@ enum Mistake {
     NONE(null),
     DOES_NOT_FORCE_GROUPS(".journal"),
     FREES_FILES_BEFORE_THE_SEGMENTS_ARE_FORCED(".log"),
-    DOES_NOT_FORCE_EPOCHS("leader-epochs"),
     DOES_NOT_FORCE_THE_FOLDER_OF_A_LOG("-partition"),
     DOES_NOT_FORCE_THE_FOLDER_OF_A_TOPIC("-topic"),
     DOES_NOT_FORCE_THE_FOLDER_OF_THE_JOURNAL("/journal"),
