@@ -3,7 +3,6 @@ package io.sluice.cluster;
 
 import akka.actor.typed.ActorSystem;
 import io.sluice.cluster.metadata.MetadataImage.Endpoint;
-import io.sluice.cluster.produce.Leaders;
 import io.sluice.log.file.DiskReserve;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -43,9 +42,6 @@ public interface SluiceNode extends Node {
 
     /** Tells the other nodes where this one serves HTTP, as clients reach it. */
     void servesHttp(Address address);
-
-    /** Gives the producer a way to leaders whose release takes no appends over the broker link. */
-    void reachOlderLeaders(Leaders.Older older);
 
     /** What the node runs on, for protocols that are made of Akka themselves. It is gone when the node has stopped. */
     ActorSystem<?> actorSystem();

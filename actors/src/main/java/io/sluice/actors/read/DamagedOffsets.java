@@ -59,7 +59,7 @@ public record DamagedOffsets(long from, long to, boolean lost) {
                         answer.found(), answer.endOffset(), answer.error() == ErrorCode.KAFKA_STORAGE_ERROR);
     }
 
-    /** An older node ignores the offsets. It gives up after the first of these errors, and retries after the second. */
+    /** The error tells whether the offsets are lost, or may still be repaired. */
     public RemoteLogs.Answer toAnswer() {
         ErrorCode error = lost ? ErrorCode.KAFKA_STORAGE_ERROR : ErrorCode.NOT_LEADER_OR_FOLLOWER;
         return new RemoteLogs.Answer(error, -1, -1, to, -1, from, null, () -> {});

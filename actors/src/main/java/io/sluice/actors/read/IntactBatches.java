@@ -47,7 +47,7 @@ public final class IntactBatches {
         return bytes.limit(end);
     }
 
-    /** The same for batches from another node, which may be too old to check them. Empty if the first is damaged. */
+    /** The same for batches from another node. Empty if the first is damaged. */
     public static ByteBuffer copy(ByteBuffer received) {
         int length = Batch.in(received).stream()
                 .takeWhile(IntactBatches::isIntact)

@@ -20,9 +20,4 @@ public interface LinkKeys {
     default Optional<LinkKey> from(int broker) {
         return Optional.empty();
     }
-
-    /** Whether the broker is a member now and runs a release without link keys, as during a rolling upgrade. */
-    default boolean predatesKeys(int broker) {
-        return false;
-    }
 }

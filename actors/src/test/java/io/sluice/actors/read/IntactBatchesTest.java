@@ -61,7 +61,7 @@ class IntactBatchesTest {
     }
 
     @Test
-    void batchesOfAnOlderNodeEndBeforeAWrongCrc() {
+    void batchesOfAnotherNodeEndBeforeAWrongCrc() {
         ByteBuffer two = ByteBuffer.allocate(2 * batch().remaining())
                 .put(batch())
                 .put(batch())

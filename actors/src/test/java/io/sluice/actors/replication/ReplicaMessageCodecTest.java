@@ -125,7 +125,7 @@ class ReplicaMessageCodecTest {
     }
 
     @Test
-    void onlyATieredLogUsesAKindThatOlderNodesDoNotKnow() {
+    void onlyATieredLogSendsItsMark() {
         HexFormat hex = HexFormat.of();
         String fields = "00000007" + "0000000000000100" + "000000000000002a";
 

@@ -44,10 +44,6 @@ record MetadataUpgrade(int level, Map<Integer, Integer> known) {
         return Collections.min(known.values());
     }
 
-    private boolean enablesTransactions() {
-        return level < MetadataLevels.TRANSACTIONS && next() >= MetadataLevels.TRANSACTIONS;
-    }
-
     boolean isDue() {
         return next() > level;
     }
@@ -69,8 +65,7 @@ record MetadataUpgrade(int level, Map<Integer, Integer> known) {
             return dryRun
                     ? "would raise the cluster's metadata from level " + level + " to " + next()
                             + "; after that, versions of Sluice that don't know level " + next() + " can't join"
-                    : "the cluster's metadata is now at level " + next() + " (it was at " + level + ")"
-                            + (enablesTransactions() ? "; transactions are available" : "");
+                    : "the cluster's metadata is now at level " + next() + " (it was at " + level + ")";
         }
         List<Integer> old = known.keySet().stream()
                 .filter(node -> known.get(node) < Collections.max(known.values()))

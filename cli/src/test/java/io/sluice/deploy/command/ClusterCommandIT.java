@@ -105,38 +105,6 @@ class ClusterCommandIT {
                         .isEqualTo(expected));
     }
 
-    @Test
-    void theLevelOfTheMetadataIsRaisedOnceAndOnlyWhenThatIsWanted() throws Exception {
-        // Given the data of a node of the first version
-        StoredVersion.unpack("version-1", folder.resolve("data"));
-        try (SluiceBroker broker =
-                SluiceBroker.builder().dataDirectory(folder.resolve("data")).start()) {
-            stays = broker;
-            assertThat(run("kubernetes", "check", "--nodes=3", "--voters=3", "--more-voters")
-                            .err())
-                    .contains("run sluice cluster upgrade");
-
-            // When, then
-            for (int i = 0; i < 2; i++) {
-                assertThat(run("cluster", "upgrade", "--dry-run"))
-                        .isEqualTo(new Said(
-                                0,
-                                "would raise the cluster's metadata from level 1 to 14; after that, versions of Sluice"
-                                        + " that don't know level 14 can't join\n",
-                                ""));
-            }
-            assertThat(run("cluster", "upgrade"))
-                    .isEqualTo(new Said(
-                            0,
-                            "the cluster's metadata is now at level 14 (it was at 1); transactions are available\n",
-                            ""));
-            assertThat(run("cluster", "upgrade").out())
-                    .isEqualTo(
-                            "nothing to do: the cluster's metadata is at level 14, the highest that all nodes know\n");
-            assertThat(run("cluster", "upgrade", "--json").out().replaceAll("\\s", ""))
-                    .isEqualTo("{\"level\":14,\"newLevel\":14,\"changed\":false}");
-        }
-    }
 
     /** Node 1 is the only voter: the cluster goes on without node 2. */
     private SluiceBroker node(int id, List<Integer> ports) {

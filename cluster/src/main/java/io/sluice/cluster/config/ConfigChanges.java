@@ -5,7 +5,6 @@ import io.sluice.cluster.metadata.Controller.ConfigOp;
 import io.sluice.cluster.metadata.Controller.Operation;
 import io.sluice.cluster.metadata.DefaultReplicas;
 import io.sluice.cluster.metadata.MetadataImage;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.TierImage;
 import io.sluice.log.ErrorCode;
 import java.util.ArrayList;
@@ -30,25 +29,18 @@ public final class ConfigChanges {
     /** The layers of broker configuration, the nearest first. */
     private final List<ConfigLayer> broker;
 
-    private final short level;
     private final int brokers;
     private final int defaultReplicas;
 
     /** Knows only what the broker was started with; see {@link #in}. */
     public ConfigChanges(BrokerSettings settings) {
-        this(
-                settings,
-                List.of(new ConfigLayer(ConfigSource.STATIC_BROKER, settings.values())),
-                MetadataLevels.KNOWN.max(),
-                1,
-                1);
+        this(settings, List.of(new ConfigLayer(ConfigSource.STATIC_BROKER, settings.values())), 1, 1);
     }
 
-    private ConfigChanges(
-            BrokerSettings settings, List<ConfigLayer> broker, short level, int brokers, int defaultReplicas) {
+    private ConfigChanges(BrokerSettings settings, List<ConfigLayer> broker, int brokers, int defaultReplicas) {
         this.settings = settings;
         this.broker = broker;
-        this.level = level;
+
         this.brokers = brokers;
         this.defaultReplicas = defaultReplicas;
     }
@@ -58,7 +50,6 @@ public final class ConfigChanges {
         return new ConfigChanges(
                 settings,
                 new ConfigResolver(settings).brokerLayers(image),
-                MetadataLevels.of(image),
                 image.brokers().size(),
                 DefaultReplicas.count(image));
     }
@@ -103,16 +94,14 @@ public final class ConfigChanges {
     /** Whether {@code sluice.tier.default} applies to a client's new topic with these valid settings. */
     boolean tiersByDefault(Map<String, String> configs) {
         return settings.booleanValue(TierChecks.DEFAULT)
-                && level >= MetadataLevels.TIERING
                 && !configs.containsKey(TierImage.ENABLE)
                 && !new TierChecks(broker, configs).isCompacted();
     }
 
     private Optional<String> tierProblem(Map<String, String> current, Map<String, String> configs) {
         boolean wasEnabled = TierImage.isEnabled(current);
-        Optional<String> obstacle = !wasEnabled && TierImage.isEnabled(configs)
-                ? TierChecks.obstacle(settings, level, brokers)
-                : Optional.empty();
+        Optional<String> obstacle =
+                !wasEnabled && TierImage.isEnabled(configs) ? TierChecks.obstacle(settings, brokers) : Optional.empty();
         return obstacle.or(() -> new TierChecks(broker, configs).problem(wasEnabled));
     }
 
@@ -122,7 +111,7 @@ public final class ConfigChanges {
         List<ConfigLayer> defaults = broker.stream()
                 .filter(layer -> layer.source() != ConfigSource.DYNAMIC_BROKER)
                 .toList();
-        return new ConfigChanges(settings, defaults, level, brokers, defaultReplicas)
+        return new ConfigChanges(settings, defaults, brokers, defaultReplicas)
                 .apply(ConfigCatalog.BROKER, current, replaceAll, ops);
     }
 
@@ -158,12 +147,7 @@ public final class ConfigChanges {
             if (key.isEmpty()) {
                 return Outcome.refused(ErrorCode.INVALID_CONFIG, keys.unknown(op.key()));
             }
-            if (level < key.get().firstLevel()) {
-                return Outcome.refused(
-                        ErrorCode.INVALID_CONFIG,
-                        MetadataLevels.required(
-                                "Settings such as " + op.key(), key.get().firstLevel()));
-            }
+
             if (!key.get().dynamic() && !repeats(key.get(), op)) {
                 return Outcome.refused(
                         ErrorCode.INVALID_REQUEST,
@@ -200,7 +184,7 @@ public final class ConfigChanges {
                 : ListenerKey.parse(name).map(ListenerKey::key).orElse(name);
     }
 
-    /** Older nodes can't describe every key of a listener, so one is stored only if it has a meaning here. */
+    /** A key of a listener is stored only if it has a meaning here. */
     private boolean isStored(ConfigKey key) {
         return ListenerKey.parse(key.name()).stream()
                 .allMatch(own -> key.effect() == Effect.ACTS

@@ -10,7 +10,6 @@ import java.util.regex.Pattern;
 
 /** A configuration key that is known. */
 public final class ConfigKey {
-    private static final String LEVEL = "level=";
     private static final Pattern SECRET_NAME =
             Pattern.compile("password|secret|token|credential|jaas|user\\.info|key$", Pattern.CASE_INSENSITIVE);
 
@@ -24,7 +23,6 @@ public final class ConfigKey {
     private final boolean lenient;
     private final boolean startupOnly;
     private final boolean local;
-    private final short firstLevel;
     private final List<Fallback> fallbacks;
     private final String meaning;
 
@@ -62,11 +60,7 @@ public final class ConfigKey {
         this.lenient = flags.contains("lenient");
         this.startupOnly = flags.contains("startup");
         this.local = flags.contains("local");
-        this.firstLevel = flags.stream()
-                .filter(flag -> flag.startsWith(LEVEL))
-                .map(flag -> Short.valueOf(flag.substring(LEVEL.length())))
-                .findFirst()
-                .orElse((short) 0);
+
         this.fallbacks = List.copyOf(fallbacks);
         this.meaning = meaning;
     }
@@ -82,7 +76,7 @@ public final class ConfigKey {
         this.lenient = base.lenient;
         this.startupOnly = base.startupOnly;
         this.local = base.local;
-        this.firstLevel = base.firstLevel;
+
         this.fallbacks = List.of();
         this.meaning = base.meaning;
     }
@@ -127,11 +121,6 @@ public final class ConfigKey {
     /** Whether tools must not copy it to another cluster. */
     public boolean local() {
         return local;
-    }
-
-    /** The metadata level from which it may be stored. Older nodes can't describe it. */
-    short firstLevel() {
-        return firstLevel;
     }
 
     /** Whether the value is accepted only because Kafka accepts it. The default applies instead. */

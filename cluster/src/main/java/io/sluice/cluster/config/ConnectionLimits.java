@@ -59,7 +59,7 @@ public final class ConnectionLimits {
         return new Limit(key, Integer.parseInt(value));
     }
 
-    /** Older releases accepted any text here, so a bad entry must not prevent the start. */
+    /** The metadata may hold any text here, so a bad entry must not prevent the start. */
     private void addOverride(String entry) {
         int colon = entry.lastIndexOf(':');
         String count = entry.substring(colon + 1).trim();

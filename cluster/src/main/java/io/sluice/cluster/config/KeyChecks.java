@@ -51,9 +51,7 @@ final class KeyChecks {
         Optional<String> problem = key.problem(value);
         if (key.effect() == Effect.NONE) {
             findings.warn(key + ": without effect in Sluice. " + key.meaning());
-        } else if (problem.isPresent() && key.name().startsWith("group.streams.")) {
-            // Earlier versions started with any value of these keys, and an upgrade must not stop a node.
-            findings.warn(problem.get() + "; the default applies");
+
         } else if (problem.isPresent()) {
             findings.refuse(problem.get());
         } else if (key.ignores(value)) {

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.config;
 
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.TierImage;
 import io.sluice.log.backup.BackupKey;
 import java.util.List;
@@ -60,10 +59,8 @@ final class TierChecks {
     }
 
     /** Why no topic can be tiered in a cluster; empty if one can. */
-    static Optional<String> obstacle(BrokerSettings settings, short level, int brokers) {
-        if (level < MetadataLevels.TIERING) {
-            return Optional.of(MetadataLevels.required("Tiered topics", MetadataLevels.TIERING));
-        }
+    static Optional<String> obstacle(BrokerSettings settings, int brokers) {
+
         return !settings.hasTierStore()
                         && (brokers > 1 || settings.cluster().voters().size() > 1)
                 ? Optional.of(TierImage.ENABLE + ": a cluster of several nodes needs a store; " + SET_STORE)

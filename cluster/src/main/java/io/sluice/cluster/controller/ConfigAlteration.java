@@ -10,7 +10,6 @@ import io.sluice.cluster.metadata.Controller.ResourceType;
 import io.sluice.cluster.metadata.DefaultReplicas;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataImage;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.security.ClusterSecret;
 import io.sluice.cluster.security.Secret;
@@ -60,7 +59,7 @@ final class ConfigAlteration {
     }
 
     private List<MetadataRecord> alter(MetadataImage image, ConfigChange change) throws Refusal {
-        checkLevel(image, change);
+
         String name = change.name();
         Map<String, String> current = Map.of();
         if (change.type() == ResourceType.TOPIC) {
@@ -143,23 +142,6 @@ final class ConfigAlteration {
             configs.putAll(internal.configs());
         }
         return configs;
-    }
-
-    /** Older nodes would lose the settings of groups, and they can't describe keys that they don't know. */
-    private static void checkLevel(MetadataImage image, ConfigChange change) throws Refusal {
-        short level = MetadataLevels.of(image);
-        boolean ofGroups = change.type() == ResourceType.GROUP
-                || change.ops().stream().anyMatch(op -> op.key().startsWith("errors.deadletterqueue."));
-        if (ofGroups && level < MetadataLevels.GROUP_PROTOCOLS) {
-            throw new Refusal(
-                    ErrorCode.INVALID_CONFIG,
-                    MetadataLevels.required("Settings for groups", MetadataLevels.GROUP_PROTOCOLS));
-        }
-        if (level < MetadataLevels.SECURITY
-                && change.ops().stream().anyMatch(op -> op.key().equals(SECRET_VERSION))) {
-            throw new Refusal(
-                    ErrorCode.INVALID_CONFIG, MetadataLevels.required("Cluster secrets", MetadataLevels.SECURITY));
-        }
     }
 
     private static boolean isTrue(Map<String, String> configs) {

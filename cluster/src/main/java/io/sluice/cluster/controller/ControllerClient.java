@@ -5,7 +5,6 @@ import io.sluice.cluster.membership.Leaderships;
 import io.sluice.cluster.metadata.ClusterFeature;
 import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.metadata.InternalTopic;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataPublisher;
 import io.sluice.cluster.quota.QuotaChange;
 import io.sluice.cluster.security.Identity;
@@ -95,49 +94,38 @@ public final class ControllerClient implements Controller {
     @Override
     public CompletionStage<Outcome> setFeature(
             ClusterFeature feature, short version, boolean allowDowngrade, boolean validateOnly, int timeoutMs) {
-        if (!feature.isAvailable(images.image())) {
-            // The controller may run an older release, which would not answer.
-            return CompletableFuture.completedFuture(
-                    new Outcome(ErrorCode.INVALID_UPDATE_VERSION, feature.unavailable()));
-        }
+
         return ask(new ControllerRequest.SetFeature(feature, version, allowDowngrade, validateOnly), timeoutMs);
     }
 
     @Override
     public CompletionStage<Outcome> createAcls(List<Acl> acls) {
-        return askIfSupported(new ControllerRequest.CreateAcls(acls), ADMIN_TIMEOUT_MS);
+        return ask(new ControllerRequest.CreateAcls(acls), ADMIN_TIMEOUT_MS);
     }
 
     @Override
     public CompletionStage<AclsDeleted> deleteAcls(List<AclFilter> filters) {
-        return askIfSupported(new ControllerRequest.DeleteAcls(filters), ADMIN_TIMEOUT_MS);
+        return ask(new ControllerRequest.DeleteAcls(filters), ADMIN_TIMEOUT_MS);
     }
 
     @Override
     public CompletionStage<List<Outcome>> alterUsers(List<UserChange> changes) {
-        return askIfSupported(new ControllerRequest.AlterUsers(changes), ADMIN_TIMEOUT_MS);
+        return ask(new ControllerRequest.AlterUsers(changes), ADMIN_TIMEOUT_MS);
     }
 
     @Override
     public CompletionStage<Outcome> alterQuotas(List<QuotaChange> changes, int timeoutMs) {
-        return askIfSupported(new ControllerRequest.AlterQuotas(changes), timeoutMs);
+        return ask(new ControllerRequest.AlterQuotas(changes), timeoutMs);
     }
 
     @Override
     public CompletionStage<Outcome> logOut(Identity session, long nowMs, int timeoutMs) {
-        return askIfSupported(new ControllerRequest.LogOut(session, nowMs), timeoutMs);
+        return ask(new ControllerRequest.LogOut(session, nowMs), timeoutMs);
     }
 
     @Override
     public CompletionStage<Outcome> revoke(SubjectId subject, long nowMs, long lifetimeMs, int max, int timeoutMs) {
-        return askIfSupported(new ControllerRequest.Revoke(subject, nowMs, lifetimeMs, max), timeoutMs);
-    }
-
-    /** Below the level, the controller may run an older release, which would not answer. */
-    private <R> CompletionStage<R> askIfSupported(ControllerRequest.SecurityRequest<R> request, int timeoutMs) {
-        return MetadataLevels.of(images.image()) < request.firstLevel()
-                ? CompletableFuture.completedFuture(request.belowLevel())
-                : ask(request, timeoutMs);
+        return ask(new ControllerRequest.Revoke(subject, nowMs, lifetimeMs, max), timeoutMs);
     }
 
     @Override

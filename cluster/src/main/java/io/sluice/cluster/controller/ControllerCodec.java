@@ -29,12 +29,11 @@ import java.util.UUID;
  * The binary form of {@link ControllerRequest}s and of their answers, for a controller on another node:
  *
  * <pre>
- *   request   i8 type, i8 version (0 but for 2), fields  answer   i8 type, i8 version (0), fields
+ *   request   i8 type, i8 version (0), fields            answer   i8 type, i8 version (0), fields
  *
  *   1 Bootstrap            string clusterId, i32 placementGroups, list of i32 brokers          i16 error
  *   2 RegisterBroker       i32 id, string host, i32 port, string? rack, uuid directoryId,      i16 error
- *                          from version 1 on i16 minLevel, i16 maxLevel (before: 1, 1),
- *                          from version 2 on list of endpoint (sent if there are any)
+ *                          i16 minLevel, i16 maxLevel, list of endpoint
  *   3 CreateTopics         list of newTopic, i8 validateOnly                                   list of topicResult
  *   4 CreateInternalTopic  string topic                                                        topicResult
  *   5 CreatePartitions     list of newPartitions, i8 validateOnly                              list of topicResult
@@ -49,9 +48,8 @@ import java.util.UUID;
  *  14 ConfirmSet           uuid topicId, i32 partition, i32 version, i32 lossAttempt           i16 error
  *  15 RaiseLevel           i16 level, i8 validateOnly                                          outcome
  *  16 ReduceSets           list of standingReport                                              i16 error
- *  17 SetTransactionVersion  i16 version, i8 allowDowngrade, i8 validateOnly                   outcome
- *  18 SetFeature           string feature, then as 17, which older nodes know                  outcome
- *  19 to 23, and 29        see {@link SecurityCodec}
+ *  17 SetFeature           string feature, i16 version, i8 allowDowngrade, i8 validateOnly     outcome
+ *  18 to 23                see {@link SecurityCodec}
  *  24 SetTierStore         uuid id                                                             i16 error
  *  25 ForgetTiered         uuid topicId, i32 generation                                        i16 error
  *  26 Restore              as 1, then list of bytes (records of the metadata)                  i16 error
@@ -82,7 +80,7 @@ public final class ControllerCodec {
 
     private enum Type {
         BOOTSTRAP(1),
-        REGISTER_BROKER(2, 2),
+        REGISTER_BROKER(2),
         CREATE_TOPICS(3),
         CREATE_INTERNAL_TOPIC(4),
         CREATE_PARTITIONS(5),
@@ -97,8 +95,8 @@ public final class ControllerCodec {
         CONFIRM_SET(14),
         RAISE_LEVEL(15),
         REDUCE_SETS(16),
-        SET_TRANSACTION_VERSION(17),
-        SET_FEATURE(18),
+        SET_FEATURE(17),
+        REVOKE(18),
         CREATE_ACLS(19),
         DELETE_ACLS(20),
         ALTER_USERS(21),
@@ -108,26 +106,12 @@ public final class ControllerCodec {
         FORGET_TIERED(25),
         RESTORE(26),
         FINISH_RESTORE(27),
-        CHANGE_VOTER(28),
-        REVOKE(29);
+        CHANGE_VOTER(28);
 
         private final byte number;
-        private final byte version;
 
         Type(int number) {
-            this(number, 0);
-        }
-
-        Type(int number, int version) {
             this.number = (byte) number;
-            this.version = (byte) version;
-        }
-
-        /** What is sent: controllers of metadata level 1 know no broker with endpoints, and are told of none. */
-        byte versionOf(ControllerRequest<?> request) {
-            boolean plain = request instanceof ControllerRequest.RegisterBroker broker
-                    && broker.endpoints().isEmpty();
-            return plain ? 1 : version;
         }
 
         static Type of(ControllerRequest<?> request) {
@@ -177,8 +161,8 @@ public final class ControllerCodec {
                 return DESCRIBE_QUORUM;
             } else if (request instanceof ControllerRequest.RaiseLevel) {
                 return RAISE_LEVEL;
-            } else if (request instanceof ControllerRequest.SetFeature set) {
-                return set.feature() == ClusterFeature.TRANSACTION ? SET_TRANSACTION_VERSION : SET_FEATURE;
+            } else if (request instanceof ControllerRequest.SetFeature) {
+                return SET_FEATURE;
             } else if (request instanceof ControllerRequest.CreateAcls) {
                 return CREATE_ACLS;
             } else if (request instanceof ControllerRequest.DeleteAcls) {
@@ -200,7 +184,7 @@ public final class ControllerCodec {
 
     public static byte[] encode(ControllerRequest<?> request) {
         Type type = Type.of(request);
-        ByteWriter out = new ByteWriter().i8(type.number).i8(type.versionOf(request));
+        ByteWriter out = new ByteWriter().i8(type.number).i8(VERSION);
         if (request instanceof ControllerRequest.Bootstrap bootstrap) {
             write(out, bootstrap);
         } else if (request instanceof ControllerRequest.Restore restore) {
@@ -213,10 +197,8 @@ public final class ControllerCodec {
                     .string(broker.rack())
                     .uuid(broker.directoryId())
                     .i16(broker.levels().min())
-                    .i16(broker.levels().max());
-            if (!broker.endpoints().isEmpty()) {
-                out.list(broker.endpoints(), MetadataCodec::endpoint);
-            }
+                    .i16(broker.levels().max())
+                    .list(broker.endpoints(), MetadataCodec::endpoint);
         } else if (request instanceof ControllerRequest.CreateTopics create) {
             out.list(create.topics(), ControllerCodec::write).i8(create.validateOnly() ? 1 : 0);
         } else if (request instanceof ControllerRequest.CreateInternalTopic create) {
@@ -255,9 +237,7 @@ public final class ControllerCodec {
         } else if (request instanceof ControllerRequest.SecurityRequest<?> security) {
             SecurityCodec.write(out, security);
         } else if (request instanceof ControllerRequest.SetFeature set) {
-            if (type == Type.SET_FEATURE) {
-                out.string(set.feature().name());
-            }
+            out.string(set.feature().name());
             out.i16(set.version()).i8(set.allowDowngrade() ? 1 : 0).i8(set.validateOnly() ? 1 : 0);
         }
         return out.toBytes();
@@ -272,15 +252,15 @@ public final class ControllerCodec {
                 throw new MetadataFormatException("unknown type of controller request: " + number);
             }
             Type type = Type.values()[number - 1];
-            if (version < 0 || version > type.version) {
+            if (version != VERSION) {
                 throw new MetadataFormatException(
                         "version " + version + " of the controller request " + type + " is not supported");
             }
-            return decode(type, version, in);
+            return decode(type, in);
         });
     }
 
-    private static ControllerRequest<?> decode(Type type, byte version, ByteReader in) {
+    private static ControllerRequest<?> decode(Type type, ByteReader in) {
         return switch (type) {
             case BOOTSTRAP -> bootstrap(in);
             case RESTORE ->
@@ -295,8 +275,8 @@ public final class ControllerCodec {
                         in.i32(),
                         in.string(),
                         in.uuid(),
-                        version == 0 ? MetadataLevels.FIRST : levels(in),
-                        version < 2 ? List.of() : in.list(MetadataCodec::endpoint));
+                        levels(in),
+                        in.list(MetadataCodec::endpoint));
             case CREATE_TOPICS -> new ControllerRequest.CreateTopics(in.list(ControllerCodec::newTopic), in.i8() != 0);
             case CREATE_INTERNAL_TOPIC -> new ControllerRequest.CreateInternalTopic(in.string());
             case CREATE_PARTITIONS ->
@@ -314,14 +294,9 @@ public final class ControllerCodec {
             case DESCRIBE_QUORUM -> new ControllerRequest.DescribeQuorum();
             case CONFIRM_SET -> new ControllerRequest.ConfirmSet(in.uuid(), in.i32(), in.i32(), in.i32());
             case RAISE_LEVEL -> new ControllerRequest.RaiseLevel(in.i16(), in.i8() != 0);
-            case SET_TRANSACTION_VERSION, SET_FEATURE ->
+            case SET_FEATURE ->
                 new ControllerRequest.SetFeature(
-                        type == Type.SET_FEATURE
-                                ? constant(ClusterFeature.class, in.string())
-                                : ClusterFeature.TRANSACTION,
-                        in.i16(),
-                        in.i8() != 0,
-                        in.i8() != 0);
+                        constant(ClusterFeature.class, in.string()), in.i16(), in.i8() != 0, in.i8() != 0);
             case CREATE_ACLS -> new ControllerRequest.CreateAcls(in.list(MetadataCodec::acl));
             case DELETE_ACLS -> new ControllerRequest.DeleteAcls(in.list(AclFilter::read));
             case ALTER_USERS -> new ControllerRequest.AlterUsers(in.list(SecurityCodec::userChange));
@@ -358,7 +333,6 @@ public final class ControllerCodec {
             case UNREGISTER_BROKER,
                     CHANGE_VOTER,
                     RAISE_LEVEL,
-                    SET_TRANSACTION_VERSION,
                     SET_FEATURE,
                     CREATE_ACLS,
                     ALTER_QUOTAS,
@@ -399,7 +373,6 @@ public final class ControllerCodec {
                 case UNREGISTER_BROKER,
                         CHANGE_VOTER,
                         RAISE_LEVEL,
-                        SET_TRANSACTION_VERSION,
                         SET_FEATURE,
                         CREATE_ACLS,
                         ALTER_QUOTAS,

@@ -97,7 +97,7 @@ public final class ControllerCore {
         } else if (request instanceof ControllerRequest.ConfirmSet confirm) {
             return confirm(image, confirm);
         } else if (request instanceof ControllerRequest.RaiseLevel raise) {
-            return LevelRaising.decide(image, raise, levels, rules);
+            return LevelRaising.decide(image, raise, levels);
         } else if (request instanceof ControllerRequest.SetFeature set) {
             return FeatureChanges.decide(image, set);
         } else if (request instanceof ControllerRequest.SetTierStore set) {
@@ -140,39 +140,33 @@ public final class ControllerCore {
         return decision;
     }
 
-    /** A cluster begins at the highest level of the program that makes it. */
+    /** Every node asks this when it starts. A new cluster begins at the highest level of the program that makes it. */
     private Decision<ErrorCode> bootstrap(ClusterImage image, ControllerRequest.Bootstrap request) {
-        if (image.clusterId() != null) {
-            return new Decision<>(firstUsers(image, MetadataLevels.of(image)), ErrorCode.NONE);
-        }
-        List<MetadataRecord> records = new ArrayList<>(List.of(
-                new MetadataRecord.ClusterCreated(request.clusterId(), request.placementGroups()),
-                new MetadataRecord.FeatureLevelSet(MetadataLevels.FEATURE, levels.max()),
-                new MetadataRecord.PlacementGroupsSet(
-                        BrokerLists.forGroups(request.placementGroups(), request.brokers(), Racks.UNKNOWN))));
-        records.addAll(LevelRaising.recordsFor(levels.max(), image, rules));
-        records.addAll(firstUsers(image, levels.max()));
-        if (levels.max() >= MetadataLevels.GROUP_PROTOCOLS) {
+        List<MetadataRecord> records = new ArrayList<>();
+        if (image.clusterId() == null) {
+            records.add(new MetadataRecord.ClusterCreated(request.clusterId(), request.placementGroups()));
+            records.add(new MetadataRecord.PlacementGroupsSet(
+                    BrokerLists.forGroups(request.placementGroups(), request.brokers(), Racks.UNKNOWN)));
             records.add(new MetadataRecord.KafkaGroupPlacement());
         }
-        return new Decision<>(records, ErrorCode.NONE);
-    }
-
-    /** Having no users is not enough: one that an administrator has deleted must not come back. */
-    private List<MetadataRecord> firstUsers(ClusterImage image, short level) {
-        if (level < MetadataLevels.SECURITY || !image.security().users().isUnused()) {
-            return List.of();
+        records.addAll(BaselineMigration.records(image, rules));
+        if (image.clusterId() == null && levels.max() > MetadataLevels.BASELINE) {
+            records.add(new MetadataRecord.FeatureLevelSet(MetadataLevels.FEATURE, levels.max()));
         }
-        return firstUsers.names().stream()
-                .<MetadataRecord>map(user -> new MetadataRecord.UserSet(user, firstUsers.credentials(user)))
-                .toList();
+        // Having no users is not enough: one that an administrator has deleted must not come back.
+        if (image.security().users().isUnused()) {
+            firstUsers
+                    .names()
+                    .forEach(user -> records.add(new MetadataRecord.UserSet(user, firstUsers.credentials(user))));
+        }
+        return new Decision<>(records, ErrorCode.NONE);
     }
 
     private static Decision<ErrorCode> register(ClusterImage image, ControllerRequest.RegisterBroker request) {
         if (!request.levels().has(MetadataLevels.of(image))) {
             return Decision.nothing(ErrorCode.UNSUPPORTED_VERSION);
         }
-        boolean hasListeners = MetadataLevels.of(image) >= MetadataLevels.LISTENERS;
+
         List<MetadataRecord> records = new ArrayList<>();
         records.add(new MetadataRecord.BrokerRegistered(
                 request.id(),
@@ -182,7 +176,7 @@ public final class ControllerCore {
                 image.offset(),
                 request.directoryId(),
                 request.levels(),
-                hasListeners ? request.endpoints() : List.of()));
+                request.endpoints()));
         if (image.hasOtherDirectory(request.id(), request.directoryId())) {
             // The last allocations may be lost with that disk. Batches with a reused id would pass for duplicates.
             records.add(new MetadataRecord.ProducerIdsAllocated(image.nextProducerId() + SKIPPED_PRODUCER_IDS));

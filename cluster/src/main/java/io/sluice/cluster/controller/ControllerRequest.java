@@ -47,7 +47,7 @@ public sealed interface ControllerRequest<R> {
     /**
      * A broker starts, or has another address.
      *
-     * @param endpoints of all its listeners; none in a cluster below level {@link MetadataLevels#LISTENERS}
+     * @param endpoints of all its listeners
      */
     record RegisterBroker(
             int id,
@@ -299,18 +299,7 @@ public sealed interface ControllerRequest<R> {
     }
 
     /** A change of users, ACLs, quotas or sessions. */
-    sealed interface SecurityRequest<R> extends ControllerRequest<R> {
-        default short firstLevel() {
-            return MetadataLevels.SECURITY;
-        }
-
-        /** The answer below {@link #firstLevel}. */
-        default R belowLevel() {
-            return refused(
-                    ErrorCode.UNSUPPORTED_VERSION,
-                    MetadataLevels.required("Users, ACLs and quotas", MetadataLevels.SECURITY));
-        }
-    }
+    sealed interface SecurityRequest<R> extends ControllerRequest<R> {}
 
     record CreateAcls(List<Acl> acls) implements SecurityRequest<Outcome> {
         @Override
@@ -335,15 +324,6 @@ public sealed interface ControllerRequest<R> {
 
     /** @param nowMs the time of the node that asks: the controller's decisions have no clock */
     record LogOut(Identity session, long nowMs) implements SecurityRequest<Outcome> {
-        @Override
-        public short firstLevel() {
-            return MetadataLevels.LOGOUTS;
-        }
-
-        @Override
-        public Outcome belowLevel() {
-            return refused(ErrorCode.UNSUPPORTED_VERSION, MetadataLevels.required("Logouts", firstLevel()));
-        }
 
         @Override
         public Outcome refused(ErrorCode error, String message) {
@@ -353,15 +333,6 @@ public sealed interface ControllerRequest<R> {
 
     /** The time and the limits are those of the node that asks. */
     record Revoke(SubjectId subject, long nowMs, long lifetimeMs, int max) implements SecurityRequest<Outcome> {
-        @Override
-        public short firstLevel() {
-            return MetadataLevels.GRANTS;
-        }
-
-        @Override
-        public Outcome belowLevel() {
-            return refused(ErrorCode.UNSUPPORTED_VERSION, MetadataLevels.required("Grants", firstLevel()));
-        }
 
         @Override
         public Outcome refused(ErrorCode error, String message) {

@@ -16,9 +16,7 @@ final class FeatureChanges {
         ClusterFeature feature = request.feature();
         short current = feature.of(image);
         short wanted = request.version();
-        if (!feature.isAvailable(image)) {
-            return LevelRaising.refused(feature.unavailable());
-        } else if (wanted < 0 || wanted > feature.max()) {
+        if (wanted < 0 || wanted > feature.max()) {
             return LevelRaising.refused(
                     feature.feature() + " must be between 0 and " + feature.max() + ", not " + wanted + ".");
         } else if (wanted < current && !request.allowDowngrade()) {

@@ -8,7 +8,6 @@ import io.sluice.cluster.metadata.DefaultReplicas;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.Reassignment;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.log.ErrorCode;
 import java.util.ArrayList;
@@ -37,13 +36,11 @@ import java.util.UUID;
  */
 final class Reassignments {
     private final ClusterImage image;
-    private final boolean knowsBefore;
     private final Groups groups;
     private final Map<UUID, List<PartitionInfo>> changed = new LinkedHashMap<>();
 
     Reassignments(ClusterImage image) {
         this.image = image;
-        this.knowsBefore = MetadataLevels.of(image) >= MetadataLevels.MISSING_REPLICAS;
         this.groups = new Groups(image);
     }
 
@@ -188,9 +185,7 @@ final class Reassignments {
             List<Integer> leaving,
             Reassignment reassignment,
             List<Integer> before) {
-        return knowsBefore
-                ? new PartitionInfo(from.partition(), group, replicas, version, leaving, reassignment, before)
-                : new PartitionInfo(from.partition(), group, replicas, version, leaving, reassignment);
+        return new PartitionInfo(from.partition(), group, replicas, version, leaving, reassignment, before);
     }
 
     private void step(TopicInfo topic, ControllerRequest.ReplicaReport report) {

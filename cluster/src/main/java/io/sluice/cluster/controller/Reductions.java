@@ -5,7 +5,6 @@ import io.sluice.actors.replication.SetReduction;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.Reassignment;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.log.ErrorCode;
 import java.util.List;
 
@@ -19,9 +18,7 @@ final class Reductions {
     private Reductions() {}
 
     static Decision<ErrorCode> decide(ClusterImage image, ControllerRequest.ReduceSets request) {
-        if (MetadataLevels.of(image) < MetadataLevels.MISSING_REPLICAS) {
-            return Decision.nothing(ErrorCode.UNSUPPORTED_VERSION);
-        }
+
         Reassignments changes = new Reassignments(image);
         for (ControllerRequest.StandingReport report : request.reports()) {
             image.topic(report.topicId())

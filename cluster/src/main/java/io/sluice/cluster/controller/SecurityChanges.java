@@ -5,7 +5,6 @@ import io.sluice.cluster.metadata.Controller.AclsDeleted;
 import io.sluice.cluster.metadata.Controller.Outcome;
 import io.sluice.cluster.metadata.Controller.UserChange;
 import io.sluice.cluster.metadata.MetadataImage;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.quota.QuotaChange;
 import io.sluice.cluster.security.Identity;
@@ -35,9 +34,7 @@ final class SecurityChanges {
 
     static Decision<?> decide(MetadataImage image, ControllerRequest.SecurityRequest<?> request) {
         SecurityImage security = image.security();
-        if (MetadataLevels.of(image) < request.firstLevel()) {
-            return Decision.nothing(request.belowLevel());
-        } else if (request instanceof ControllerRequest.CreateAcls create) {
+        if (request instanceof ControllerRequest.CreateAcls create) {
             return createAcls(security.acls(), create.acls());
         } else if (request instanceof ControllerRequest.DeleteAcls delete) {
             return deleteAcls(security.acls(), delete);

@@ -22,7 +22,7 @@ import java.util.List;
  *  22 AlterQuotas   list of quota         outcome
  *  23 LogOut        {@link Identity},     outcome
  *                   i64 session id, i64 nowMs
- *  29 Revoke        {@link SubjectId},    outcome
+ *  18 Revoke        {@link SubjectId},    outcome
  *                   i64 nowMs, i64 lifetimeMs, i32 max
  *
  *   userChange      string user, then i8 0 and i8 mechanism to delete, or i8 1 and the credential

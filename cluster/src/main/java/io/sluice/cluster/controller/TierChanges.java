@@ -2,7 +2,6 @@
 package io.sluice.cluster.controller;
 
 import io.sluice.cluster.metadata.MetadataImage;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.metadata.TierImage;
 import io.sluice.log.ErrorCode;
@@ -16,9 +15,7 @@ final class TierChanges {
     private TierChanges() {}
 
     static Decision<ErrorCode> decide(MetadataImage image, ControllerRequest.SetTierStore request) {
-        if (MetadataLevels.of(image) < MetadataLevels.TIERING) {
-            return Decision.nothing(ErrorCode.UNSUPPORTED_VERSION);
-        }
+
         return image.tier().storeId() == null
                 ? new Decision<>(List.of(new MetadataRecord.TierStoreSet(request.id())), ErrorCode.NONE)
                 : Decision.nothing(ErrorCode.NONE);

@@ -80,7 +80,7 @@ final class TopicCreation {
                 .named(request.topic())
                 .or(() ->
                         Optional.ofNullable(rules.internalTopics().unreserved().get(request.topic())))
-                .or(() -> EngineResources.topicNamed(request.topic()).filter(topic -> topic.isInUse(image)))
+                .or(() -> EngineResources.topicNamed(request.topic()))
                 .orElse(null);
         if (internal == null) {
             return Decision.nothing(TopicResults.failure(

@@ -4,7 +4,6 @@ package io.sluice.cluster.controller;
 import io.sluice.actors.replication.ReplicaSet;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.Controller.Outcome;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataPublisher;
 import io.sluice.log.ErrorCode;
 import java.util.concurrent.CompletableFuture;
@@ -34,10 +33,7 @@ final class VoterChangeCall {
     }
 
     private CompletionStage<Outcome> begin(ClusterImage image, int id, boolean votes) {
-        if (MetadataLevels.of(image) < MetadataLevels.VOTERS) {
-            // The controller may run an older release, which would not answer.
-            return CompletableFuture.completedFuture(VoterChanges.BELOW_LEVEL);
-        }
+
         int version = image.voters().map(ReplicaSet::version).orElse(0);
         return ask(new ControllerRequest.ChangeVoter(id, votes, version, image.offset()), NO_ANSWER);
     }

@@ -5,7 +5,6 @@ import io.sluice.actors.replication.ReplicaSet;
 import io.sluice.actors.replication.VoterRules;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.Controller.Outcome;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.log.ErrorCode;
 import java.util.ArrayList;
@@ -16,9 +15,6 @@ import java.util.Set;
 final class VoterChanges {
     /** The answer to a request that is to be repeated. */
     static final ErrorCode PENDING = ErrorCode.REASSIGNMENT_IN_PROGRESS;
-
-    static final Outcome BELOW_LEVEL = new Outcome(
-            ErrorCode.UNSUPPORTED_VERSION, MetadataLevels.required("Changes of the voters", MetadataLevels.VOTERS));
 
     private static final VoterRules RULES = new VoterRules();
 
@@ -34,9 +30,7 @@ final class VoterChanges {
     private VoterChanges() {}
 
     static Decision<Outcome> decide(ClusterImage image, ControllerRequest.ChangeVoter request, Replicas replicas) {
-        if (image.voters().isEmpty()) {
-            return Decision.nothing(BELOW_LEVEL);
-        }
+
         ReplicaSet set = image.voters().orElseThrow();
         int id = request.id();
         if (!RULES.isSettled(set.version(), replicas.inForce())) {
@@ -71,7 +65,6 @@ final class VoterChanges {
     /** Adds the voters to a batch if the metadata lacks them: in a new or upgraded cluster, or after an unclean election. */
     static <R> Decision<R> recording(ReplicaSet known, ClusterImage image, Decision<R> decision) {
         if (decision.records().isEmpty()
-                || MetadataLevels.of(image) < MetadataLevels.VOTERS
                 || image.voters().map(ReplicaSet::version).orElse(-1) >= known.version()) {
             return decision;
         }

@@ -49,7 +49,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -144,9 +143,7 @@ final class GroupCodec {
             partitions(
                     out.i8(fetch.partitions() == null ? 1 : 0),
                     fetch.partitions() == null ? List.of() : fetch.partitions());
-            if (fetch.requireStable()) {
-                out.i8(1);
-            }
+            out.i8(fetch.requireStable() ? 1 : 0);
         } else if (request instanceof DeleteOffsets delete) {
             partitions(out, delete.partitions());
         } else {
@@ -239,8 +236,7 @@ final class GroupCodec {
 
     /** @throws RuntimeException unless it is a request that this program knows */
     static GroupRequest<?> decode(byte[] bytes) {
-        ByteBuffer buffer = ByteBuffer.wrap(bytes);
-        ByteReader in = new ByteReader(buffer);
+        ByteReader in = new ByteReader(ByteBuffer.wrap(bytes));
         int type = known(in);
         String group = in.string();
         return switch (type) {
@@ -272,7 +268,7 @@ final class GroupCodec {
             case FETCH_OFFSETS -> {
                 boolean all = in.i8() != 0;
                 List<PartitionKey> partitions = in.list(GroupCodec::partition);
-                yield new FetchOffsets(group, all ? null : partitions, buffer.hasRemaining() && in.i8() != 0);
+                yield new FetchOffsets(group, all ? null : partitions, in.i8() != 0);
             }
             case DELETE_OFFSETS -> new DeleteOffsets(group, in.list(GroupCodec::partition));
             case DELETE_GROUP -> new DeleteGroup(group);
@@ -357,9 +353,7 @@ final class GroupCodec {
                     .i16(one.getValue().code()));
         } else if (response instanceof FetchedOffsets fetched) {
             out.list(List.copyOf(fetched.offsets().entrySet()), (w, one) -> offset(w, one.getKey(), one.getValue()));
-            if (!fetched.unstable().isEmpty()) {
-                partitions(out, fetched.unstable());
-            }
+            partitions(out, fetched.unstable());
         } else if (response instanceof Described described) {
             describe(out, described);
         } else if (response instanceof StreamsGroupDescribed described) {
@@ -392,16 +386,13 @@ final class GroupCodec {
                         .string(one.clientHost())
                         .bytes(one.metadata().array())
                         .bytes(one.assignment().array()));
-        if (described.type() != GroupType.CLASSIC) {
-            out.string(described.type().name());
-        }
+        out.string(described.type().name());
     }
 
     /** @throws RuntimeException unless it is an answer to that request */
     @SuppressWarnings("unchecked") // the type of the answer is the request's
     static <R extends GroupResponse> R decodeAnswer(GroupRequest<R> request, byte[] bytes) {
-        ByteBuffer buffer = ByteBuffer.wrap(bytes);
-        ByteReader in = new ByteReader(buffer);
+        ByteReader in = new ByteReader(ByteBuffer.wrap(bytes));
         int type = known(in);
         if (type != type(request)) {
             throw new MetadataFormatException(
@@ -429,7 +420,7 @@ final class GroupCodec {
                         new FetchedOffsets(
                                 error,
                                 toMap(in.list(one -> Map.entry(partition(one), offset(one)))),
-                                buffer.hasRemaining() ? new HashSet<>(in.list(GroupCodec::partition)) : Set.of());
+                                new HashSet<>(in.list(GroupCodec::partition)));
                     case DESCRIBE ->
                         new Described(
                                 error,
@@ -438,7 +429,7 @@ final class GroupCodec {
                                 in.string(),
                                 in.string(),
                                 in.list(GroupCodec::describedMember),
-                                buffer.hasRemaining() ? GroupType.valueOf(in.string()) : GroupType.CLASSIC);
+                                GroupType.valueOf(in.string()));
                     case EPOCH_HEARTBEAT -> EpochGroupCodec.assigned(in, error);
                     case DESCRIBE_EPOCH_GROUP -> EpochGroupCodec.described(in, error);
                     case DESCRIBE_STREAMS_GROUP -> StreamsGroupCodec.described(in, error);

@@ -16,7 +16,7 @@ import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.log.ErrorCode;
 import java.util.Optional;
 
-/** Keeps the requests of consumer, share and streams groups from their coordinators while the cluster's feature is off. Older nodes would skip their records. */
+/** Keeps the requests of consumer, share and streams groups from their coordinators while the cluster's feature is off.  */
 public final class GroupFeatures {
     private static final String PROTOCOLS = "group.coordinator.rebalance.protocols";
 
@@ -36,9 +36,7 @@ public final class GroupFeatures {
         }
         return Optional.of(request.failed(
                 ErrorCode.UNSUPPORTED_VERSION,
-                feature.isAvailable(image)
-                        ? "The feature " + feature.feature() + " is disabled. Enable it with kafka-features."
-                        : feature.unavailable()));
+                "The feature " + feature.feature() + " is disabled. Enable it with kafka-features."));
     }
 
     /** The same for a Kafka client, for which the broker's settings can also turn a protocol off. */

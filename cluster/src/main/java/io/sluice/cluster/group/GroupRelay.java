@@ -7,7 +7,6 @@ import io.sluice.actors.group.GroupPlacement;
 import io.sluice.actors.group.GroupRequest;
 import io.sluice.actors.group.GroupResponse;
 import io.sluice.cluster.metadata.MetadataImage;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.relay.CoordinatorLocator;
 import io.sluice.cluster.relay.RelayLink;
 import io.sluice.cluster.relay.RelayedService;
@@ -35,7 +34,7 @@ public final class GroupRelay implements GroupAccess {
             RelayLink link) {
         this.images = images;
         this.locator = locator;
-        this.relay = new RequestRelay<>(new Service(coordinators, images), link);
+        this.relay = new RequestRelay<>(new Service(coordinators), link);
     }
 
     @Override
@@ -50,8 +49,7 @@ public final class GroupRelay implements GroupAccess {
         return (CompletableFuture<R>) relay.ask(broker, request, timeoutMs);
     }
 
-    private record Service(GroupCoordinators coordinators, Supplier<? extends MetadataImage> images)
-            implements RelayedService<GroupRequest<?>, GroupResponse> {
+    private record Service(GroupCoordinators coordinators) implements RelayedService<GroupRequest<?>, GroupResponse> {
         @Override
         public void submit(GroupRequest<?> request, Consumer<GroupResponse> reply) {
             coordinators.submit(widened(request), reply);
@@ -70,7 +68,7 @@ public final class GroupRelay implements GroupAccess {
 
         @Override
         public int maxResponseChunks() {
-            return MetadataLevels.of(images.get()) >= MetadataLevels.RELAY_CHUNKS ? MAX_RESPONSE_CHUNKS : 1;
+            return MAX_RESPONSE_CHUNKS;
         }
 
         @Override

@@ -41,8 +41,8 @@ import org.slf4j.LoggerFactory;
  * The way into the cluster. A node that starts knocks at the seeds until one that is in the cluster lets it in, or refuses it for good;
  * where all wait, the {@link JoinRule} says who begins. Afterwards the node answers those that knock at it.
  *
- * <p>A node is refused if its data is another cluster's, if it insists on other voters, or if its number is taken by a
- * node that lives.
+ * <p>A node is refused if its version is below the baseline, if its data is another cluster's, if it insists on
+ * other voters, or if its number is taken by a node that lives.
  */
 public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Command> {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterDoor.class);
@@ -67,12 +67,19 @@ public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Com
     private static final long LOOK_MS = 1_000;
 
     /** What the door is told. */
-    public sealed interface Command permits DoorMessage, Own, NoMajority, Found, NotFound, Probed {}
+    public sealed interface Command permits DoorMessage, Outdated, Own, NoMajority, Found, NotFound, Probed {}
 
     /** From {@link VoterDowning}, by the event stream: time to ask the seeds whether there is another cluster. */
     enum NoMajority implements Command {
         INSTANCE
     }
+
+    /**
+     * A message from a node whose version is below the baseline.
+     *
+     * @param admits whether the sender is in a cluster, and would let this node in
+     */
+    record Outdated(int from, String host, int port, boolean admits) implements Command {}
 
     private record Probed(Address seed, SeedProbe probe) implements Command {}
 
@@ -177,14 +184,30 @@ public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Com
         } else if (message instanceof NotFound failed) {
             onNotFound(failed.why());
         } else if (message instanceof Refused refused) {
-            if (!isIn()) {
-                timers.cancel(Own.TICK);
-                entered.completeExceptionally(new RefusedException(refused.why()));
-            }
+            giveUp(refused.why());
+        } else if (message instanceof Outdated outdated) {
+            onOutdated(outdated);
         } else {
             tick();
         }
         return this;
+    }
+
+    private void giveUp(String why) {
+        if (!isIn()) {
+            timers.cancel(Own.TICK);
+            entered.completeExceptionally(new RefusedException(why));
+        }
+    }
+
+    private void onOutdated(Outdated other) {
+        String why = "node " + other.from() + " runs an earlier version of Sluice than node " + visitor.broker()
+                + ", and they can't run together: stop all nodes, upgrade them, and start them again";
+        if (other.admits()) {
+            giveUp(why);
+        } else {
+            refuse(other.from(), other.host(), other.port(), why);
+        }
     }
 
     private void look() {
@@ -277,7 +300,7 @@ public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Com
             if (rule.onOpened(opened.from(), opened.view(), nowMs())) {
                 join(member);
             }
-        } else if (isIn() && !opened.view().isOlderBuild()) {
+        } else if (isIn()) {
             rule.hearAsMember(opened.view(), nowMs());
             publish(new VoterDowning.MemberFound(member, opened.uid()));
         }
@@ -370,14 +393,13 @@ public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Com
         ActorRef<Command> door = doorOf(address(knock.host(), knock.port()));
         if (isIn()) {
             if (rule.hearAsMember(knock.view(), nowMs())) {
-                objection(knock.view()).ifPresentOrElse(why -> refuse(knock, door, why), () -> admit(knock, door));
+                objection(knock.view())
+                        .ifPresentOrElse(
+                                why -> refuse(knock.from(), knock.host(), knock.port(), why), () -> admit(knock, door));
             }
         } else if (waits() && !knock.member() && knock.from() != visitor.broker()) {
             int supports = rule.onKnock(knock.from(), knock.view(), nowMs());
-            // An older build takes any answer for agreement.
-            if (!knock.view().isOlderBuild() || knock.view().agreesWith(view())) {
-                door.tell(new Waits(visitor.broker(), at.host(), at.port(), supports, view()));
-            }
+            door.tell(new Waits(visitor.broker(), at.host(), at.port(), supports, view()));
             if (!knock.view().isForeignTo(view())) {
                 seeds.add(address(knock.host(), knock.port()));
             }
@@ -412,24 +434,22 @@ public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Com
             return Optional.of("this node's data has the voters " + theirs.ids() + ", but the node at " + at
                     + " was started with " + own.ids() + " (--voters)");
         }
-        return Optional.of(
-                own.version() > 0
-                        ? "the cluster has changed its voters, which this node's release does not support: upgrade it"
-                        : "this node was started with the voters " + theirs.ids() + ", but the cluster has " + own.ids()
-                                + " (--voters)");
+        return Optional.of("this node was started with the voters " + theirs.ids() + ", but the cluster has "
+                + own.ids() + " (--voters)");
     }
 
-    private void refuse(Knock knock, ActorRef<Command> door, String why) {
-        if (refused.add(address(knock.host(), knock.port()))) {
-            LOG.warn("refused to let broker {} at {}:{} join: {}", knock.from(), knock.host(), knock.port(), why);
+    private void refuse(int broker, String host, int port, String why) {
+        Address address = address(host, port);
+        if (refused.add(address)) {
+            LOG.warn("refused to let broker {} at {}:{} join: {}", broker, host, port, why);
         }
-        door.tell(new Refused(visitor.broker(), why));
+        doorOf(address).tell(new Refused(visitor.broker(), why));
     }
 
     /** Only the one that has the number can say that it lives: it may have died just now, and has yet to be declared dead. */
     private void passOn(Knock knock, Member holder, ActorRef<Command> door) {
         if (holder.uniqueAddress().equals(cluster.selfMember().uniqueAddress())) {
-            refuse(knock, door, taken(knock.from(), holder));
+            refuse(knock.from(), knock.host(), knock.port(), taken(knock.from(), holder));
             return;
         }
         doorOf(holder.address()).tell(knock);

@@ -2,10 +2,10 @@
 package io.sluice.cluster.membership;
 
 import io.sluice.actors.SluiceSerializable;
-import io.sluice.cluster.membership.VoterView.Source;
 import io.sluice.cluster.metadata.ByteReader;
 import io.sluice.cluster.metadata.ByteWriter;
 import io.sluice.cluster.metadata.MetadataFormatException;
+import io.sluice.cluster.metadata.MetadataLevels;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -16,16 +16,16 @@ import java.util.Set;
  * of the metadata's records:
  *
  * <pre>
- *   K1 Knock    i32 from, string host, i32 port, string? clusterId, list of i32 voters | rest, i8 member
- *   K2 Opened   i32 from, string host, i32 port | view, i64 uid
- *   K3 Waits    i32 from, string host, i32 port, i32 supports | view
+ *   K1 Knock    i32 from, string host, i32 port, view, i8 member, i16 baseline
+ *   K2 Opened   i32 from, string host, i32 port, view, i64 uid, i16 baseline
+ *   K3 Waits    i32 from, string host, i32 port, i32 supports, view, i16 baseline
  *   K4 Refused  i32 from, string why
  *
- *   view        string? clusterId, list of i32 voters, rest
- *   rest        i32 version, i8 stored, i8 hearsAll, i8 hasMetadata
+ *   view        string? clusterId, list of i32 voters, i32 version, i8 stored, i8 hearsAll, i8 hasMetadata
  * </pre>
  *
- * <p>Builds before metadata level 11 neither write nor read what follows the bar.
+ * <p>Every version reads the sender's address and a refusal, so a node below the {@link MetadataLevels#BASELINE} can be
+ * told why it stays out.
  */
 public sealed interface DoorMessage extends ClusterDoor.Command, SluiceSerializable {
     /** Every manifest that {@link #decode} knows. */
@@ -45,7 +45,7 @@ public sealed interface DoorMessage extends ClusterDoor.Command, SluiceSerializa
     /**
      * The sender is in a cluster: join it there.
      *
-     * @param uid of the sender's actor system; 0 from an older build
+     * @param uid of the sender's actor system
      */
     record Opened(int from, String host, int port, VoterView view, long uid) implements DoorMessage {}
 
@@ -81,24 +81,22 @@ public sealed interface DoorMessage extends ClusterDoor.Command, SluiceSerializa
         } else if (message instanceof Waits waits) {
             write(out.string(waits.host()).i32(waits.port()).i32(waits.supports()), waits.view());
         } else if (message instanceof Refused refused) {
-            out.string(refused.why());
+            return out.string(refused.why()).toBytes();
         }
-        return out.toBytes();
+        return out.i16(MetadataLevels.BASELINE).toBytes();
     }
 
     /** @throws IllegalArgumentException if the bytes are no such message */
-    static DoorMessage decode(String manifest, byte[] bytes) {
+    static ClusterDoor.Command decode(String manifest, byte[] bytes) {
+        if (!MANIFESTS.contains(manifest)) {
+            throw new IllegalArgumentException("unknown manifest " + manifest);
+        }
         try {
             ByteReader in = new ByteReader(ByteBuffer.wrap(bytes));
             int from = in.i32();
-            return switch (manifest) {
-                case "K1" -> new Knock(from, in.string(), in.i32(), readView(in), in.hasRemaining() && in.i8() != 0);
-                case "K2" ->
-                    new Opened(from, in.string(), in.i32(), readOptionalView(in), in.hasRemaining() ? in.i64() : 0);
-                case "K3" -> new Waits(from, in.string(), in.i32(), in.i32(), readOptionalView(in));
-                case "K4" -> new Refused(from, in.string());
-                default -> throw new IllegalArgumentException("unknown manifest " + manifest);
-            };
+            return manifest.equals("K4")
+                    ? new Refused(from, in.string())
+                    : read(manifest, from, in.string(), in.i32(), in);
         } catch (BufferUnderflowException | MetadataFormatException torn) {
             throw new IllegalArgumentException("invalid message " + manifest + " of " + bytes.length + " bytes", torn);
         }
@@ -113,22 +111,25 @@ public sealed interface DoorMessage extends ClusterDoor.Command, SluiceSerializa
                 .i8(view.hasMetadata() ? 1 : 0);
     }
 
-    private static VoterView readOptionalView(ByteReader in) {
-        return in.hasRemaining() ? readView(in) : VoterView.ofOlderBuild(null, List.of());
+    private static ClusterDoor.Command read(String manifest, int from, String host, int port, ByteReader in) {
+        var outdated = new ClusterDoor.Outdated(from, host, port, manifest.equals("K2"));
+        try {
+            DoorMessage message =
+                    switch (manifest) {
+                        case "K1" -> new Knock(from, host, port, readView(in), in.i8() != 0);
+                        case "K2" -> new Opened(from, host, port, readView(in), in.i64());
+                        default -> new Waits(from, host, port, in.i32(), readView(in));
+                    };
+            return in.i16() < MetadataLevels.BASELINE ? outdated : message;
+        } catch (BufferUnderflowException withoutBaseline) {
+            return outdated;
+        }
     }
 
     private static VoterView readView(ByteReader in) {
         String clusterId = in.string();
         List<Integer> ids = in.i32List();
-        VoterView view = in.hasRemaining()
-                ? new VoterView(
-                        clusterId,
-                        ids,
-                        in.i32(),
-                        in.i8() != 0 ? Source.STORED : Source.FLAG,
-                        in.i8() != 0,
-                        in.i8() != 0)
-                : VoterView.ofOlderBuild(clusterId, ids);
+        VoterView view = new VoterView(clusterId, ids, in.i32(), in.i8() != 0, in.i8() != 0, in.i8() != 0);
         if (ids.isEmpty() ? view.isStored() : Set.copyOf(ids).size() < ids.size()) {
             throw new IllegalArgumentException("not a valid set of voters: " + ids);
         }

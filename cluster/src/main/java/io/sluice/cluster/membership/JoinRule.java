@@ -3,7 +3,6 @@ package io.sluice.cluster.membership;
 
 import io.sluice.actors.replication.ReplicaSet;
 import io.sluice.cluster.membership.DoorMessage.Waits;
-import io.sluice.cluster.membership.VoterView.Source;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -61,11 +60,11 @@ final class JoinRule {
     /** What this node tells others. */
     VoterView view(long nowMs) {
         // In this order, a flag that another thread replaces just now is never called stored.
-        Source source = store.isStored() ? Source.STORED : Source.FLAG;
+        boolean stored = store.isStored();
         ReplicaSet set = store.current().orElse(null);
         String clusterId = Optional.ofNullable(ownClusterId.get()).orElse(learnedClusterId);
         if (set == null) {
-            return new VoterView(clusterId, List.of(), 0, source, false, hasMetadata);
+            return new VoterView(clusterId, List.of(), 0, stored, false, hasMetadata);
         } else if (!set.equals(used)) {
             used = set;
             formation.use(set.voters());
@@ -73,7 +72,7 @@ final class JoinRule {
         }
         boolean hearsAll = formation.hearsAll(nowMs);
         allWereHeard |= hearsAll;
-        return new VoterView(clusterId, set.voters(), set.version(), source, hearsAll, hasMetadata);
+        return new VoterView(clusterId, set.voters(), set.version(), stored, hearsAll, hasMetadata);
     }
 
     /** Another node asks this one, which waits too. Returns the {@link Waits#supports} of the answer. */
@@ -181,7 +180,7 @@ final class JoinRule {
             return false;
         }
         boolean keepsThem = theirs.isStored() || (theirs.clusterId() != null && !own.isStored());
-        return theirs.isOlderBuild() || (theirs.version() == own.version() && keepsThem);
+        return theirs.version() == own.version() && keepsThem;
     }
 
     /** Returns whether both have the same voters afterwards. */

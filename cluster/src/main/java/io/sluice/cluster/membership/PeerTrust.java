@@ -7,15 +7,12 @@ import io.sluice.cluster.membership.RouterMessage.Introduction;
 import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The link keys and security profiles of the other members. The {@link ReplicaRouter} changes them; any thread reads. */
 public final class PeerTrust implements LinkKeys {
-    /** The Akka role of a node that exchanges link keys. Unlike a message, a role is known as soon as the member is. */
-    public static final String ROLE = "link-keys";
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerTrust.class);
 
@@ -23,7 +20,6 @@ public final class PeerTrust implements LinkKeys {
     private final SecurityProfile own;
     private final Map<Integer, LinkKey> given = new ConcurrentHashMap<>();
     private final Map<Integer, Introduction> received = new ConcurrentHashMap<>();
-    private final Set<Integer> older = ConcurrentHashMap.newKeySet();
 
     PeerTrust(int self, SecurityProfile own) {
         this.self = self;
@@ -40,11 +36,6 @@ public final class PeerTrust implements LinkKeys {
         return Optional.ofNullable(given.get(broker));
     }
 
-    @Override
-    public boolean predatesKeys(int broker) {
-        return older.contains(broker);
-    }
-
     /** The profile of this or another broker; {@link SecurityProfile#NONE} if it has sent none. */
     public SecurityProfile profile(int broker) {
         if (broker == self) {
@@ -55,25 +46,18 @@ public final class PeerTrust implements LinkKeys {
     }
 
     /** Each process gets a new key, so a node that has left the cluster keeps nothing of value. */
-    void joined(int broker, boolean exchangesKeys) {
-        if (exchangesKeys) {
-            byte[] key = new byte[LinkKey.BYTES];
-            new SecureRandom().nextBytes(key);
-            given.put(broker, new LinkKey(key));
-            older.remove(broker);
-        } else {
-            gone(broker);
-            older.add(broker);
-        }
+    void joined(int broker) {
+        byte[] key = new byte[LinkKey.BYTES];
+        new SecureRandom().nextBytes(key);
+        given.put(broker, new LinkKey(key));
     }
 
     void gone(int broker) {
         given.remove(broker);
         received.remove(broker);
-        older.remove(broker);
     }
 
-    /** What this node sends to a broker; empty if the broker would not understand it. */
+    /** What this node sends to a broker; empty unless the broker is a member. */
     Optional<Introduction> introductionTo(int broker) {
         return from(broker).map(key -> new Introduction(self, key, own));
     }

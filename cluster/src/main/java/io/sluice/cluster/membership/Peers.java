@@ -25,20 +25,12 @@ public final class Peers {
     /** Role of broker n is this and n. */
     public static final String ROLE_PREFIX = "broker-";
 
-    /** The Akka role of a node that takes appends and lookups of producers over the broker link. Older releases close the connection. */
-    public static final String APPENDS_ROLE = "link-appends-2";
-
-    /** Likewise of a node that takes the requests of relays there. */
-    public static final String CALLS_ROLE = "link-calls";
-
     private final int self;
     private final PeerTrust trust;
     private final Map<Integer, UniqueAddress> present = new ConcurrentHashMap<>();
     private final Map<Integer, InetSocketAddress> listening = new ConcurrentHashMap<>();
     private final Map<Integer, InetSocketAddress> serving = new ConcurrentHashMap<>();
     private final Map<Integer, InetSocketAddress> served = new ConcurrentHashMap<>();
-    private final Set<Integer> withoutAppends = ConcurrentHashMap.newKeySet();
-    private final Set<Integer> withCalls = ConcurrentHashMap.newKeySet();
     private final Set<Integer> fullDisks = ConcurrentHashMap.newKeySet();
     private final List<IntConsumer> joinListeners = new CopyOnWriteArrayList<>();
     private final List<IntConsumer> goneListeners = new CopyOnWriteArrayList<>();
@@ -98,21 +90,6 @@ public final class Peers {
     public boolean isPresent(int broker, long uid) {
         UniqueAddress address = present.get(broker);
         return address != null && address.longUid() == uid;
-    }
-
-    /** Whether the broker's latest process has joined without {@link #APPENDS_ROLE}. */
-    public boolean predatesAppends(int broker) {
-        return withoutAppends.contains(broker);
-    }
-
-    /** Whether one of the brokers that are present {@linkplain #predatesAppends predates appends}. */
-    public boolean anyPredatesAppends() {
-        return !withoutAppends.isEmpty() && withoutAppends.stream().anyMatch(present::containsKey);
-    }
-
-    /** Whether the broker has {@link #CALLS_ROLE}, and has said where it listens. */
-    public boolean takesCalls(int broker) {
-        return withCalls.contains(broker) && listening.containsKey(broker);
     }
 
     /** Whether a broker, which may be this one, has no room for records. */
@@ -176,17 +153,7 @@ public final class Peers {
                 goneListeners.forEach(listener -> listener.accept(id));
             }
         } else if (!address.equals(present.put(id, address))) {
-            if (event.member().hasRole(APPENDS_ROLE)) {
-                withoutAppends.remove(id);
-            } else {
-                withoutAppends.add(id);
-            }
-            if (event.member().hasRole(CALLS_ROLE)) {
-                withCalls.add(id);
-            } else {
-                withCalls.remove(id);
-            }
-            trust.joined(id, event.member().hasRole(PeerTrust.ROLE));
+            trust.joined(id);
             joinListeners.forEach(listener -> listener.accept(id));
         }
     }

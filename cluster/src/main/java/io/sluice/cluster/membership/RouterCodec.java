@@ -28,7 +28,7 @@ import java.util.UUID;
  *   R1 ReplicaEnvelope    i32 count, then each: key, i32 length, message
  *   L1 LeadershipNews     i32 count, then each: lead
  *   T1 LeadershipTable    i32 piece, i32 pieces, i32 count, then each: lead
- *   D1 LeadershipDigest   i32 count, i64 hash, and i8 1 only if the disk is full, which older releases ignore
+ *   D1 LeadershipDigest   i32 count, i64 hash, i8 diskFull
  *   P1 LeadershipPull
  *   H1 Listens            i32 port, i32 length, host as UTF-8
  *   W1 Serves             the same
@@ -90,7 +90,7 @@ public final class RouterCodec {
             ByteBuffer out = begin(digest, Integer.BYTES + Long.BYTES + 1)
                     .putInt(digest.count())
                     .putLong(digest.hash());
-            return bytes(digest.diskFull() ? out.put((byte) 1) : out);
+            return bytes(out.put((byte) (digest.diskFull() ? 1 : 0)));
         } else if (message instanceof Listens listens) {
             return address(listens, listens.host(), listens.port());
         } else if (message instanceof Serves serves) {
@@ -110,8 +110,7 @@ public final class RouterCodec {
                 case ENVELOPE -> new ReplicaEnvelope(from, items(in));
                 case NEWS -> new LeadershipNews(from, leads(in));
                 case TABLE -> new LeadershipTable(from, in.getInt(), in.getInt(), leads(in));
-                case DIGEST ->
-                    new LeadershipDigest(from, in.getInt(), in.getLong(), in.hasRemaining() && in.get() != 0);
+                case DIGEST -> new LeadershipDigest(from, in.getInt(), in.getLong(), in.get() != 0);
                 case PULL -> new LeadershipPull(from);
                 case LISTENS -> {
                     int port = in.getInt();

@@ -9,6 +9,6 @@ package io.sluice.cluster.membership;
  * @param authorizer whether it enforces ACLs
  */
 public record SecurityProfile(String tlsListener, boolean https, boolean authorizer) {
-    /** The default settings, and the only ones of a release without security. */
+    /** The default settings. */
     public static final SecurityProfile NONE = new SecurityProfile("", false, false);
 }

@@ -7,19 +7,14 @@ import java.util.Map;
 /**
  * A topic that the broker creates for itself, on first use.
  *
- * @param firstLevel the metadata level from which the cluster uses it
  * @param settingsPrefix of its broker settings: {@code num.partitions}, {@code replication.factor}, {@code segment.bytes} and, if it exists, {@code min.isr}
  * @param configs the topic settings that are always the same
  * @param partitions 0 if the broker setting decides
  * @param ownerSetting see {@link #ownedBy}; null if the name is reserved
  */
 public record InternalTopic(
-        String topic,
-        short firstLevel,
-        String settingsPrefix,
-        Map<String, String> configs,
-        int partitions,
-        String ownerSetting) {
+        String topic, String settingsPrefix, Map<String, String> configs, int partitions, String ownerSetting) {
+
     /** The value of the owner setting while the topic is the node's. */
     public static final String OWNER = "sluice";
 
@@ -28,13 +23,11 @@ public record InternalTopic(
 
     public static final InternalTopic CONSUMER_OFFSETS = new InternalTopic(
             "__consumer_offsets",
-            MetadataLevels.FIRST.min(),
             "offsets.topic.",
             Map.of("cleanup.policy", "compact", "compression.type", "producer"));
 
     public static final InternalTopic TRANSACTION_STATE = new InternalTopic(
             "__transaction_state",
-            MetadataLevels.TRANSACTIONS,
             "transaction.state.log.",
             Map.of(
                     "cleanup.policy", "compact",
@@ -42,14 +35,13 @@ public record InternalTopic(
                     "max.message.bytes", DEFAULT_MAX_MESSAGE_BYTES));
 
     /** A topic whose number of partitions is a broker setting. */
-    public InternalTopic(String topic, short firstLevel, String settingsPrefix, Map<String, String> configs) {
-        this(topic, firstLevel, settingsPrefix, configs, 0);
+    public InternalTopic(String topic, String settingsPrefix, Map<String, String> configs) {
+        this(topic, settingsPrefix, configs, 0);
     }
 
     /** A topic whose name is reserved. */
-    public InternalTopic(
-            String topic, short firstLevel, String settingsPrefix, Map<String, String> configs, int partitions) {
-        this(topic, firstLevel, settingsPrefix, configs, partitions, null);
+    public InternalTopic(String topic, String settingsPrefix, Map<String, String> configs, int partitions) {
+        this(topic, settingsPrefix, configs, partitions, null);
     }
 
     /**
@@ -57,7 +49,7 @@ public record InternalTopic(
      * setting is {@value #OWNER}. It never has the flag <i>internal</i>, which would hide it from mirrors.
      */
     public InternalTopic ownedBy(String setting) {
-        return new InternalTopic(topic, firstLevel, settingsPrefix, configs, partitions, setting);
+        return new InternalTopic(topic, settingsPrefix, configs, partitions, setting);
     }
 
     public boolean isReserved() {
@@ -69,11 +61,17 @@ public record InternalTopic(
         return image.topic(topic).filter(found -> isOwnedWith(found.configs())).isPresent();
     }
 
+    /** The message for the operator while it is not {@linkplain #isInUse in use}. */
+    public String taken() {
+        return "Sluice needs the name of the topic " + topic + ": copy its records to another topic, and delete it.";
+    }
+
     public boolean isOwnedWith(Map<String, String> topicConfigs) {
         return isReserved() || OWNER.equals(topicConfigs.get(ownerSetting));
     }
 
+    /** False while a client has a topic of this name, which it has created before the name was reserved. */
     public boolean isInUse(MetadataImage image) {
-        return MetadataLevels.of(image) >= firstLevel;
+        return image.topic(topic).map(MetadataImage.TopicInfo::internal).orElse(true);
     }
 }

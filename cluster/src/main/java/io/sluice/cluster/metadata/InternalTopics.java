@@ -41,7 +41,7 @@ public record InternalTopics(List<InternalTopic> all, Map<String, InternalTopic>
         return all.stream().filter(one -> one.topic().equals(name)).findFirst();
     }
 
-    /** The one of that name, if the cluster uses it at its current metadata level, or if an engine owns it. */
+    /** The one of that name, if the cluster uses it, or if an engine owns it. */
     public Optional<InternalTopic> inUse(String name, MetadataImage image) {
         return named(name).filter(one -> one.isInUse(image)).or(() -> image.topic(name)
                 .flatMap(InternalTopics::ofEngine));

@@ -38,7 +38,7 @@ import java.util.List;
  *   8 ProducerIdsAllocated  i64 next
  *   9 FeatureLevelSet       string feature, i16 level
  *  10 PartitionsChanged     uuid topicId, i32 count, then each: changed partition,
- *                           in version 1 (from level 2 on) list of i32 before
+ *                           from version 1 on list of i32 before
  *  11 BrokerUnregistered    i32 id
  *  12 AclAdded              {@link Acl}
  *  13 AclRemoved            {@link Acl}
@@ -131,9 +131,7 @@ public final class MetadataCodec {
         if (record instanceof MetadataRecord.ClusterCreated created) {
             begin(out, Type.CLUSTER_CREATED).string(created.clusterId()).i32(created.placementGroups());
         } else if (record instanceof MetadataRecord.BrokerRegistered broker) {
-            // Version 2 belongs to level 2: a broker without endpoints is written as programs of level 1 know it.
-            boolean plain = broker.endpoints().isEmpty();
-            begin(out, Type.BROKER_REGISTERED, plain ? 1 : 2)
+            begin(out, Type.BROKER_REGISTERED)
                     .i32(broker.id())
                     .string(broker.host())
                     .i32(broker.port())
@@ -141,10 +139,8 @@ public final class MetadataCodec {
                     .i64(broker.epoch())
                     .uuid(broker.directoryId())
                     .i16(broker.levels().min())
-                    .i16(broker.levels().max());
-            if (!plain) {
-                out.list(broker.endpoints(), MetadataCodec::endpoint);
-            }
+                    .i16(broker.levels().max())
+                    .list(broker.endpoints(), MetadataCodec::endpoint);
         } else if (record instanceof MetadataRecord.PlacementGroupsSet set) {
             begin(out, Type.PLACEMENT_GROUPS_SET).i32(set.groups().size());
             set.groups().forEach(out::i32List);
@@ -166,12 +162,9 @@ public final class MetadataCodec {
         } else if (record instanceof MetadataRecord.FeatureLevelSet set) {
             begin(out, Type.FEATURE_LEVEL_SET).string(set.feature()).i16(set.level());
         } else if (record instanceof MetadataRecord.PartitionsChanged changed) {
-            // The oldest version that holds it, which every node of the cluster's level knows.
-            boolean first = changed.partitions().stream().allMatch(MetadataCodec::isOfFirstLevel);
-            out.i16(Type.PARTITIONS_CHANGED.number)
-                    .i8(first ? 0 : 1)
+            begin(out, Type.PARTITIONS_CHANGED)
                     .uuid(changed.topicId())
-                    .list(changed.partitions(), (to, partition) -> changedPartition(to, partition, !first));
+                    .list(changed.partitions(), MetadataCodec::changedPartition);
         } else if (record instanceof MetadataRecord.BrokerUnregistered broker) {
             begin(out, Type.BROKER_UNREGISTERED).i32(broker.id());
         } else if (record instanceof MetadataRecord.KafkaGroupPlacement) {
@@ -313,11 +306,7 @@ public final class MetadataCodec {
     }
 
     private static ByteWriter begin(ByteWriter out, Type type) {
-        return begin(out, type, type.version);
-    }
-
-    private static ByteWriter begin(ByteWriter out, Type type, int version) {
-        return out.i16(type.number).i8(version);
+        return out.i16(type.number).i8(type.version);
     }
 
     /** An endpoint's fields. */
@@ -411,17 +400,7 @@ public final class MetadataCodec {
         return List.copyOf(partitions);
     }
 
-    private static boolean isOfFirstLevel(MetadataImage.PartitionInfo partition) {
-        return partition.equals(new MetadataImage.PartitionInfo(
-                partition.partition(),
-                partition.group(),
-                partition.replicas(),
-                partition.version(),
-                partition.leaving(),
-                partition.reassignment()));
-    }
-
-    private static void changedPartition(ByteWriter out, MetadataImage.PartitionInfo partition, boolean withBefore) {
+    private static void changedPartition(ByteWriter out, MetadataImage.PartitionInfo partition) {
         out.i32(partition.partition())
                 .i32(partition.group())
                 .i32List(partition.replicas())
@@ -432,9 +411,7 @@ public final class MetadataCodec {
             out.i32List(partition.reassignment().from())
                     .i32List(partition.reassignment().to());
         }
-        if (withBefore) {
-            out.i32List(partition.before());
-        }
+        out.i32List(partition.before());
     }
 
     private static MetadataImage.PartitionInfo changedPartition(ByteReader in, boolean withBefore) {

@@ -25,7 +25,7 @@ public sealed interface MetadataRecord {
      * A broker has started, or its address has changed.
      *
      * @param rack null if it has none
-     * @param endpoints where clients reach it, one for each listener; none below level {@link MetadataLevels#LISTENERS}
+     * @param endpoints where clients reach it, one for each listener; none in old metadata
      */
     record BrokerRegistered(
             int id,
@@ -83,10 +83,10 @@ public sealed interface MetadataRecord {
     /** The cluster maps groups to partitions by Kafka's rule. This is only written when a cluster is created. */
     record KafkaGroupPlacement() implements MetadataRecord {}
 
-    /** The replica set of the metadata itself, once this is committed. It belongs to level {@link MetadataLevels#VOTERS}. */
+    /** The replica set of the metadata itself, once this is committed. */
     record VotersSet(ReplicaSet set) implements MetadataRecord {}
 
-    /** A change of the {@linkplain MetadataImage#security security image}. These belong to level {@link MetadataLevels#SECURITY}. */
+    /** A change of the {@linkplain MetadataImage#security security image}. */
     sealed interface SecurityRecord extends MetadataRecord {}
 
     record AclAdded(Acl acl) implements SecurityRecord {}
@@ -101,16 +101,16 @@ public sealed interface MetadataRecord {
 
     record ClusterSecretSet(ClusterSecret secret) implements SecurityRecord {}
 
-    /** All logouts of a principal from now on. This belongs to level {@link MetadataLevels#LOGOUTS}. */
+    /** All logouts of a principal from now on. */
     record LogoutsSet(Principal principal, Logouts logouts) implements SecurityRecord {}
 
-    /** Ends the earlier grants of a subject. This belongs to level {@link MetadataLevels#GRANTS}. */
+    /** Ends the earlier grants of a subject. */
     record SubjectRevoked(SubjectId subject, long sequence, long atMs) implements SecurityRecord {}
 
     /** Removes the revocations up to this one, and ends all grants that were issued before it. */
     record RevocationsExpired(long sequence) implements SecurityRecord {}
 
-    /** A change of the {@linkplain MetadataImage#tier tier image}. These belong to level {@link MetadataLevels#TIERING}. */
+    /** A change of the {@linkplain MetadataImage#tier tier image}. */
     sealed interface TierRecord extends MetadataRecord {}
 
     record TierStoreSet(UUID id) implements TierRecord {}

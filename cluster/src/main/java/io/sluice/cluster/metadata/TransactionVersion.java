@@ -15,15 +15,7 @@ public final class TransactionVersion {
     public static final short MIN = 0;
     public static final short MAX = 2;
 
-    /** The message for clients while transactions are not {@linkplain #isAvailable available}. */
-    public static final String UNAVAILABLE = ClusterFeature.TRANSACTION.unavailable();
-
     private TransactionVersion() {}
-
-    /** Whether the cluster supports transactions, in any version. */
-    public static boolean isAvailable(MetadataImage image) {
-        return ClusterFeature.TRANSACTION.isAvailable(image);
-    }
 
     /** The cluster's version. */
     public static short of(MetadataImage image) {

@@ -5,8 +5,6 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.ClusterSettings;
-import io.sluice.cluster.membership.PeerTrust;
-import io.sluice.cluster.membership.Peers;
 import io.sluice.cluster.sharding.ReplicaAllocationStrategy;
 import java.time.Duration;
 import java.util.List;
@@ -37,12 +35,8 @@ public final class AkkaConfig {
                 "akka.remote.artery.transport",
                 settings.security().clusterTls() ? "tls-tcp" : "tcp",
                 "akka.cluster.roles",
-                List.of(
-                        "broker",
-                        PeerTrust.ROLE,
-                        Peers.APPENDS_ROLE,
-                        Peers.CALLS_ROLE,
-                        ReplicaAllocationStrategy.ROLE_PREFIX + settings.nodeId())));
+                List.of("broker", ReplicaAllocationStrategy.ROLE_PREFIX + settings.nodeId())));
+
         return own.withFallback(
                         settings.cluster().hasSeeds()
                                 ? several(settings, loader)

@@ -4,12 +4,9 @@ package io.sluice.cluster.node;
 import io.sluice.cluster.StartupException;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.controller.ControllerRequest;
-import io.sluice.cluster.metadata.ClusterImage;
-import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.Endpoint;
 import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.log.ErrorCode;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -25,13 +22,9 @@ final class BrokerRegistration {
     private static final long ASK_AGAIN_MS = 200;
     private static final int REGISTER_TIMEOUT_MS = 30_000;
 
-    /** How often {@link #registerListeners} should run. */
-    static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
-
     private final NodeParts parts;
     private final BrokerSettings settings;
     private final BooleanSupplier stopping;
-    private volatile List<Endpoint> endpoints = List.of();
 
     BrokerRegistration(NodeParts parts, BooleanSupplier stopping) {
         this.parts = parts;
@@ -40,18 +33,19 @@ final class BrokerRegistration {
     }
 
     CompletionStage<Void> advertise(List<Endpoint> clients) {
-        endpoints = List.copyOf(clients);
-        return askUntilAnswered(registration(), REGISTER_TIMEOUT_MS).thenAccept(error -> {
-            if (error == ErrorCode.UNSUPPORTED_VERSION) {
-                throw new StartupException("could not register this broker: "
-                        + parts.options.levels().against(MetadataLevels.of(parts.images.image())));
-            } else if (error != ErrorCode.NONE) {
-                throw StartupException.refused("could not register this broker", error);
-            }
-        });
+
+        return askUntilAnswered(registration(List.copyOf(clients)), REGISTER_TIMEOUT_MS)
+                .thenAccept(error -> {
+                    if (error == ErrorCode.UNSUPPORTED_VERSION) {
+                        throw new StartupException("could not register this broker: "
+                                + parts.options.levels().against(MetadataLevels.of(parts.images.image())));
+                    } else if (error != ErrorCode.NONE) {
+                        throw StartupException.refused("could not register this broker", error);
+                    }
+                });
     }
 
-    private ControllerRequest.RegisterBroker registration() {
+    private ControllerRequest.RegisterBroker registration(List<Endpoint> endpoints) {
         Endpoint first = endpoints.get(0);
         return new ControllerRequest.RegisterBroker(
                 settings.nodeId(),
@@ -60,20 +54,7 @@ final class BrokerRegistration {
                 settings.rack().orElse(null),
                 parts.directory.directoryId(),
                 parts.options.levels(),
-                hasListeners(parts.images.image()) ? endpoints : List.of());
-    }
-
-    private static boolean hasListeners(MetadataImage image) {
-        return MetadataLevels.of(image) >= MetadataLevels.LISTENERS;
-    }
-
-    /** The cluster's level may have risen since this broker was registered. */
-    void registerListeners() {
-        ClusterImage image = parts.images.image();
-        MetadataImage.BrokerInfo registered = image.brokers().get(settings.nodeId());
-        if (hasListeners(image) && registered != null && !registered.endpoints().equals(endpoints)) {
-            parts.controllerClient.ask(registration(), (int) CHECK_INTERVAL.toMillis());
-        }
+                endpoints);
     }
 
     /**

@@ -70,7 +70,12 @@ final class NodeServices implements LeaderService {
 
     @Override
     public Optional<Behavior<Void>> at(PartitionHandle leader) {
-        return byTopic.getOrDefault(leader.partition().topic(), NONE).at(leader);
+        String topic = leader.partition().topic();
+        boolean ofClient = node.internalTopics()
+                .named(topic)
+                .filter(internal -> !internal.isInUse(node.metadata()))
+                .isPresent();
+        return ofClient ? Optional.empty() : byTopic.getOrDefault(topic, NONE).at(leader);
     }
 
     @Override

@@ -172,6 +172,9 @@ public final class NodeStart {
                 .thenRun(restore::checkCluster)
                 .thenRun(() -> parts.directory.joinCluster(parts.images.image().clusterId()))
                 .thenRun(voters::confirm)
+                .thenRun(() -> node.internalTopics().all().stream()
+                        .filter(topic -> !topic.isInUse(parts.images.image()))
+                        .forEach(topic -> LOG.warn("{}", topic.taken())))
                 .thenRun(() -> FirstUsers.warnIfMissing(
                         settings.security(), parts.security.image().users()))
                 .thenRunAsync(earlier::deleteOutdatedReplicas, parts.background)

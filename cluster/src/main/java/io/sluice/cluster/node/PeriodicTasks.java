@@ -39,15 +39,13 @@ final class PeriodicTasks {
 
     private final NodeParts parts;
     private final BrokerSettings settings;
-    private final BrokerRegistration registration;
     private final Backlogs backlogs;
     private final Map<Duration, List<Runnable>> tasks = new HashMap<>();
     private final List<Cancellable> tickers = new CopyOnWriteArrayList<>();
 
-    PeriodicTasks(NodeParts parts, BrokerRegistration registration, Backlogs backlogs) {
+    PeriodicTasks(NodeParts parts, Backlogs backlogs) {
         this.parts = parts;
         this.settings = parts.options.settings();
-        this.registration = registration;
         this.backlogs = backlogs;
     }
 
@@ -59,7 +57,6 @@ final class PeriodicTasks {
         parts.background.execute(parts.disk::check);
         every(DiskGuard.CHECK_INTERVAL, () -> parts.background.execute(parts.disk::check));
         every(CLAIM_INTERVAL, () -> parts.keeper.claimPreferred(parts.images.image()));
-        every(BrokerRegistration.CHECK_INTERVAL, registration::registerListeners);
         every(REPLICAS_INTERVAL, () -> {
             parts.reporter.report();
             parts.missingReplicas.look();

@@ -86,7 +86,6 @@ final class RunningNode implements SluiceNode {
     private final NodePartitions directory;
     private final Subscriptions subscriptions;
     private final Backlogs backlogs;
-    private final Leaders leaders;
     private final RecordProducer producer;
     private volatile boolean started;
     private volatile InetSocketAddress http;
@@ -102,16 +101,11 @@ final class RunningNode implements SluiceNode {
         Executor repeats = new BoundedExecutor(parts.background, 2);
         ProducerLookups lookups =
                 new ProducerLookups(repeats, parts.logs.limits().maxDecompressedBytes(), parts.options.metrics());
-        this.leaders = new Leaders(
-                this,
-                lookups,
-                parts.replicas.appends(),
-                parts.peers::predatesAppends,
-                parts.peers::anyPredatesAppends,
-                parts.system.executionContext());
+        Leaders leaders = new Leaders(this, lookups, parts.replicas.appends(), parts.system.executionContext());
+
         this.producer = new RecordProducer(this, leaders, lookups, repeats, parts.options.clock());
         this.registration = new BrokerRegistration(parts, stopping::get);
-        this.tasks = new PeriodicTasks(parts, registration, backlogs);
+        this.tasks = new PeriodicTasks(parts, backlogs);
         ClusterMetrics.bind(this, parts);
         parts.system.getWhenTerminated().whenCompleteAsync((done, failure) -> release());
         CoordinatedShutdown.get(parts.system)
@@ -314,11 +308,6 @@ final class RunningNode implements SluiceNode {
     @Override
     public RecordProducer producer() {
         return producer;
-    }
-
-    @Override
-    public void reachOlderLeaders(Leaders.Older older) {
-        leaders.reachOlder(older);
     }
 
     @Override

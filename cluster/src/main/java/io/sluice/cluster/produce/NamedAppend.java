@@ -22,16 +22,14 @@ import java.util.concurrent.Executor;
  * New records cost one append and no lookup.
  *
  * @param gapless see {@link ProducerLookup}
- * @param lastAlone see {@link PartitionRecords#batches}
  * @param executor computes fingerprints, which a partition's thread must not
  */
-record NamedAppend(
-        Leaders.Leader leader, IdempotentProducer producer, boolean gapless, boolean lastAlone, Executor executor)
+record NamedAppend(Leaders.Leader leader, IdempotentProducer producer, boolean gapless, Executor executor)
         implements ProduceRequest.Writer {
     @Override
     public CompletionStage<AppendOutcome> write(PartitionRecords records, Acks acks, int timeoutMs) {
         return leader.appends()
-                .apply(new RemoteAppends.Append(records.batches(lastAlone), null, acks.number(), timeoutMs))
+                .apply(new RemoteAppends.Append(records.batches(true), null, acks.number(), timeoutMs))
                 .thenCompose(result -> numbersAreUsed(result)
                         ? lookUp(records, timeoutMs)
                                 .thenComposeAsync(found -> writeRest(records, found, acks, timeoutMs), executor)

@@ -134,7 +134,7 @@ public final class RecordProducer {
      */
     ProduceRequest prepare(TopicInfo topic, List<ProducerRecord> records, ProducerIdentity producer, int keyless) {
         return ProduceRequest.of(
-                partition -> ProduceRequest.Writer.of(leaders.of(topic, partition)),
+                partition -> leaders.of(topic, partition).writer(),
                 topic,
                 records,
                 producer,
@@ -146,7 +146,7 @@ public final class RecordProducer {
     /** For records that name one partition. They are never cut into batches, so a retry is the same even if the topic's limit changes. */
     ProduceRequest prepareOneBatch(TopicInfo topic, List<ProducerRecord> records, IdempotentProducer producer) {
         return ProduceRequest.of(
-                partition -> ProduceRequest.Writer.of(leaders.of(topic, partition)),
+                partition -> leaders.of(topic, partition).writer(),
                 topic,
                 records,
                 producer,
@@ -156,15 +156,8 @@ public final class RecordProducer {
     }
 
     private ProduceRequest.Writer writer(TopicInfo topic, int partition, IdempotentProducer named) {
-        if (!named.mayRestart()) {
-            return ProduceRequest.Writer.of(leaders.of(topic, partition));
-        }
-        // An older node recognises a retry only if the batches are cut as it cuts them.
-        boolean lastAlone = !leaders.anyOlder();
-        return leaders.current(topic, partition)
-                .<ProduceRequest.Writer>map(
-                        leader -> new NamedAppend(leader, named, isGapless(topic), lastAlone, background))
-                .orElseGet(() -> ProduceRequest.Writer.of(leaders.older(topic, partition)));
+        Leaders.Leader leader = leaders.of(topic, partition);
+        return named.mayRestart() ? new NamedAppend(leader, named, isGapless(topic), background) : leader.writer();
     }
 
     private static boolean isGapless(TopicInfo topic) {
@@ -183,11 +176,7 @@ public final class RecordProducer {
                 new ProducerLookup(ProducerLookup.Kind.REPEATS, producer.id(), isGapless(topic), timeoutMs, List.of());
         List<CompletableFuture<ProducerLookup.Result>> results = new ArrayList<>();
         for (PartitionInfo partition : topic.partitions()) {
-            Leaders.Leader leader = leaders.current(topic, partition.partition())
-                    .orElseThrow(() -> new ProduceException(
-                            ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
-                            "The leader of " + topic.name() + "-" + partition.partition()
-                                    + " has an earlier version, which cannot tell where to continue: upgrade it."));
+            Leaders.Leader leader = leaders.of(topic, partition.partition());
             results.add(leader.lookups().apply(lookup).toCompletableFuture());
         }
         return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new))

@@ -35,10 +35,10 @@ final class RestartChecks {
         this.executor = executor;
     }
 
-    /** Empty if the request needs no check, or if nodes of an older release could not answer it. */
+    /** Empty if the request needs no check. */
     Optional<RestartCheck> of(TopicInfo topic, IdempotentProducer producer, List<ProducerRecord> records) {
         int partitions = topic.partitions().size();
-        if (partitions == 1 || !producer.mayRestart() || leaders.anyOlder()) {
+        if (partitions == 1 || !producer.mayRestart()) {
             return Optional.empty();
         }
         Key key = new Key(topic.id(), producer.id());
@@ -72,10 +72,7 @@ final class RestartChecks {
         Map<Integer, Leaders.Leader> led = new HashMap<>();
         for (int partition = 0; partition < topic.partitions().size(); partition++) {
             try {
-                Leaders.Leader leader = leaders.current(topic, partition).orElse(null);
-                if (leader != null) {
-                    led.put(partition, leader);
-                }
+                led.put(partition, leaders.of(topic, partition));
             } catch (ProduceException noLeader) {
                 // A partition that is offline must not stop the writes to the others.
             }

@@ -8,7 +8,6 @@ import io.sluice.actors.group.GroupResponse.CommittedOffset;
 import io.sluice.actors.transaction.TransactionRequest;
 import io.sluice.cluster.leadership.ClusterView;
 import io.sluice.cluster.metadata.InternalTopic;
-import io.sluice.cluster.metadata.TransactionVersion;
 import io.sluice.cluster.security.acl.Access;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
@@ -116,9 +115,7 @@ public final class Transactions {
     }
 
     private CoordinatorClient coordinators(int timeoutMs) {
-        if (!TransactionVersion.isAvailable(node.metadata())) {
-            throw new ProduceException(ErrorCode.UNSUPPORTED_VERSION, TransactionVersion.UNAVAILABLE);
-        }
+
         return new CoordinatorClient(node.transactionAccess(), node.groupAccess(), clock, executor, timeoutMs);
     }
 

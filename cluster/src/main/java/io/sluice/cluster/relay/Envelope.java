@@ -17,8 +17,8 @@ import java.util.Set;
  *   G1 Question   i32 from, i64 id, request
  *   G2 Answer     i32 from, i64 id, response
  *   G3 Cancel     i32 from, i64 id
- *   G4 Bundle     list of (string manifest, bytes), each one of the above; from metadata level 3 on
- *   G5 Chunk      i32 from, i64 id, i32 position, i32 total, bytes; from metadata level 13 on
+ *   G4 Bundle     list of (string manifest, bytes), each one of the above
+ *   G5 Chunk      i32 from, i64 id, i32 position, i32 total, bytes
  * </pre>
  *
  * <p>{@code from} is the sending broker. The node that asks chooses {@code id}, and never uses it twice. The

@@ -32,7 +32,7 @@ public final class RelayLink {
     /**
      * @param name what the requests are about, such as "group"; the same on all nodes
      * @param bundling runs the task that sends all waiting envelopes for a node as one message. If it is empty, each is sent
-     *     at once, which keeps their order and works at every metadata level
+     *     at once, which keeps their order
      */
     public RelayLink(
             ActorSystem<?> system,

@@ -9,7 +9,6 @@ import io.sluice.cluster.membership.Peers;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
-import io.sluice.cluster.metadata.MetadataLevels;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -89,7 +88,7 @@ public final class MissingReplicas {
         tell();
         ClusterImage image = images.get();
         Set<Integer> missing = missing(image);
-        if (!missing.isEmpty() && MetadataLevels.of(image) >= MetadataLevels.MISSING_REPLICAS) {
+        if (!missing.isEmpty()) {
             for (Affected next : nextInTurn(affected(image, missing))) {
                 askedLast = next;
                 ask(next.topic(), next.partition(), missing);

@@ -14,8 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Carries the requests of repairs as calls on the broker link. An older node answers a call to an unknown name with an
- * error. Any thread; nothing blocks.
+ * Carries the requests of repairs as calls on the broker link. Any thread; nothing blocks.
  */
 public final class RepairCalls {
     /** The name that these calls are addressed to. */

@@ -105,9 +105,11 @@ public final class ReplicaTransport implements ReplicaLink, ReplicaSource {
         return fetches instanceof RemoteAppends link ? link : RemoteAppends.NONE;
     }
 
-    /** The link for the requests of relays. Empty if the broker runs an older release, or has not said yet where it listens. */
+    /** The link for the requests of relays. Empty if the broker has not said yet where it listens. */
     public Optional<RemoteCalls> calls(int broker) {
-        return peers.takesCalls(broker) && fetches instanceof RemoteCalls link ? Optional.of(link) : Optional.empty();
+        return peers.listening(broker) != null && fetches instanceof RemoteCalls link
+                ? Optional.of(link)
+                : Optional.empty();
     }
 
     // Out

@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.sluice.cluster.config.ClientAuth;
 import io.sluice.cluster.config.SecuritySettings;
 import io.sluice.cluster.metadata.MetadataImage;
-import io.sluice.cluster.metadata.MetadataLevels;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
@@ -54,9 +53,9 @@ public final class DerivedLogins {
         this.connection = connection;
     }
 
-    /** Whether the cluster has reached {@link MetadataLevels#ENGINES}. */
-    public boolean isAvailable() {
-        return MetadataLevels.of(metadata.get()) >= MetadataLevels.ENGINES;
+    /** Whether this node has read the cluster's secret. */
+    boolean isAvailable() {
+        return metadata.get().security().secret().isPresent();
     }
 
     /** The login of an engine itself. */
@@ -177,7 +176,6 @@ public final class DerivedLogins {
 
     private Optional<Identity> identity(String signedName) {
         return DerivedLogin.named(signedName)
-                .filter(login -> login.engine().isAvailable(metadata.get()))
                 .filter(login -> !login.stored() || isStored(login.principal()))
                 .map(DerivedLogin::identity);
     }
@@ -210,9 +208,9 @@ public final class DerivedLogins {
 
     /** Never the secret of this process alone, which would make what is derived from it stale. */
     ClusterSecret secret() {
-        if (!isAvailable()) {
-            throw new IllegalStateException(MetadataLevels.required("Connectors", MetadataLevels.ENGINES));
-        }
-        return metadata.get().security().secret().orElseThrow();
+        return metadata.get()
+                .security()
+                .secret()
+                .orElseThrow(() -> new IllegalStateException("The node is still starting."));
     }
 }

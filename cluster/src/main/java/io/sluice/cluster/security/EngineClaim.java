@@ -23,18 +23,11 @@ public record EngineClaim(Node node, EngineResources resources) {
     /** Completes at once if all is there. A failure is an {@link IllegalStateException} with a line for the operator. */
     public CompletionStage<Void> claim() {
         return completedFuture(resources)
-                .thenRun(this::requireLevel)
                 .thenRun(this::requireNoTopicOfClients)
                 .thenCompose(checked -> requireNoGroupOfClients())
                 .thenCompose(checked -> createTopics())
                 // A client may have been faster.
                 .thenRun(this::requireNoTopicOfClients);
-    }
-
-    private void requireLevel() {
-        if (!resources.isAvailable(node.metadata())) {
-            throw new IllegalStateException(resources.levelRequired());
-        }
     }
 
     private void requireNoTopicOfClients() {

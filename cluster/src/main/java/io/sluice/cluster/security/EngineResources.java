@@ -7,7 +7,6 @@ import io.sluice.actors.group.GroupSettings;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.security.acl.Resource;
 import java.util.HexFormat;
 import java.util.List;
@@ -26,10 +25,10 @@ import java.util.stream.Stream;
  */
 public record EngineResources(
         String engine, String work, List<InternalTopic> topics, String group, String transactionalId) {
-    public static final InternalTopic CONNECT_CONFIGS = topic("__connect_configs", 1, MetadataLevels.ENGINES);
-    public static final InternalTopic CONNECT_OFFSETS = topic("__connect_offsets", 5, MetadataLevels.ENGINES);
-    public static final InternalTopic CONNECT_STATUS = topic("__connect_status", 1, MetadataLevels.ENGINES);
-    public static final InternalTopic SQL_CATALOG = topic("__sluice_sql", 1, MetadataLevels.SQL);
+    public static final InternalTopic CONNECT_CONFIGS = topic("__connect_configs", 1);
+    public static final InternalTopic CONNECT_OFFSETS = topic("__connect_offsets", 5);
+    public static final InternalTopic CONNECT_STATUS = topic("__connect_status", 1);
+    public static final InternalTopic SQL_CATALOG = topic("__sluice_sql", 1);
 
     /** Once {@link #SQL} is claimed, each name that begins like this belongs to a {@link Job.Query}. */
     public static final String QUERY_PREFIX = GroupSettings.PERMANENT_GROUPS;
@@ -47,10 +46,9 @@ public record EngineResources(
 
     public static final List<EngineResources> ALL = List.of(CONNECT, SQL);
 
-    private static InternalTopic topic(String name, int partitions, short level) {
+    private static InternalTopic topic(String name, int partitions) {
         return new InternalTopic(
                 name,
-                level,
                 InternalTopic.CONSUMER_OFFSETS.settingsPrefix(),
                 Map.of("cleanup.policy", "compact", "max.message.bytes", InternalTopic.DEFAULT_MAX_MESSAGE_BYTES),
                 partitions);
@@ -84,16 +82,6 @@ public record EngineResources(
     public static Resource processingLog(Principal user) {
         byte[] hash = ScramMechanism.SHA_256.hash(user.toString().getBytes(UTF_8));
         return Resource.topic(QUERY_PREFIX + "log-" + HexFormat.of().formatHex(hash) + "_errors");
-    }
-
-    /** Whether the cluster has reached the engine's metadata level. */
-    public boolean isAvailable(MetadataImage image) {
-        return topics.get(0).isInUse(image);
-    }
-
-    /** The message for a cluster in which it is not {@linkplain #isAvailable available}. */
-    public String levelRequired() {
-        return MetadataLevels.required(work, topics.get(0).firstLevel());
     }
 
     public Principal principal() {

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param stored whether the user is stored in the metadata, and so can be deleted
  * @param credentialId changes with the password but reveals nothing about it; 0 if no password was used
  * @param sessionId names a login that a {@linkplain Logouts logout} can end, and is higher for later ones; otherwise
- *     {@link #NO_SESSION}. It is an i64 at the very end of a message, where earlier releases ignore it
+ *     {@link #NO_SESSION}. It is not written
  * @param job what acts for the user with a {@link DerivedLogin}. It is not written
  */
 public record Identity(
@@ -47,11 +47,6 @@ public record Identity(
     Identity withoutConnector() {
         return new Identity(
                 principal, expiresAtMs, stored, credentialId, sessionId, job.filter(Job.Query.class::isInstance));
-    }
-
-    /** The same identity in the session that ends a message. The messages of earlier releases have none. */
-    public Identity withSession(ByteReader end) {
-        return end.hasRemaining() ? withSession(end.i64()) : this;
     }
 
     public void write(ByteWriter out) {

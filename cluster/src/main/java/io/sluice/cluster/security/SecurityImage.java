@@ -10,7 +10,7 @@ import java.util.Optional;
  * The part of the metadata that concerns security. Metadata images share one instance until something in it changes, so
  * a cache only has to compare references.
  *
- * @param secret empty below the metadata level for security
+ * @param secret empty until the node has read the metadata
  */
 public record SecurityImage(
         AclIndex acls,

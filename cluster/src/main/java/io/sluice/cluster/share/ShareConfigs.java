@@ -34,10 +34,7 @@ public final class ShareConfigs {
         if (ClusterFeature.SHARE.of(image) > 0) {
             return Optional.empty();
         }
-        return Optional.of(
-                ClusterFeature.SHARE.isAvailable(image)
-                        ? "Share groups are disabled, because the feature share.version is 0."
-                        : ClusterFeature.SHARE.unavailable());
+        return Optional.of("Share groups are disabled, because the feature share.version is 0.");
     }
 
     public ShareConfig of(String group) {

@@ -25,7 +25,6 @@ import io.sluice.cluster.config.GroupConfigs;
 import io.sluice.cluster.group.GroupLags;
 import io.sluice.cluster.membership.RelayMeters;
 import io.sluice.cluster.metadata.InternalTopic;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.relay.CoordinatorLocator;
 import io.sluice.cluster.relay.RelayLimits;
 import io.sluice.cluster.relay.RelayLink;
@@ -50,7 +49,6 @@ import java.util.function.BooleanSupplier;
 public final class ShareGroups implements Service.Instance, ShareStates, QueueService {
     public static final InternalTopic TOPIC = new InternalTopic(
             StateCoordinators.TOPIC,
-            MetadataLevels.GROUP_PROTOCOLS,
             "share.coordinator.state.topic.",
             Map.of(
                     "cleanup.policy", "delete",

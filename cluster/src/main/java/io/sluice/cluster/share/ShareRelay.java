@@ -9,7 +9,6 @@ import io.sluice.actors.share.leader.SharePartitions;
 import io.sluice.cluster.config.GroupConfigs;
 import io.sluice.cluster.membership.Leaderships;
 import io.sluice.cluster.metadata.MetadataImage;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.relay.RelayLink;
 import io.sluice.cluster.relay.RequestRelay;
 import io.sluice.log.ErrorCode;
@@ -61,9 +60,7 @@ public final class ShareRelay implements ShareAccess {
         if (!(request instanceof ShareRequest.Acknowledge acknowledge) || !acknowledge.hasDelay()) {
             return Optional.empty();
         }
-        if (MetadataLevels.of(images.get()) < MetadataLevels.DELAYED_JOBS) {
-            return Optional.of(MetadataLevels.required("Delays", MetadataLevels.DELAYED_JOBS));
-        }
+
         return acknowledge.longestDelayMs() > maxDelayMs
                 ? Optional.of("A delay must be at most " + maxDelayMs + " ms (" + GroupConfigs.MAX_DELAY + ").")
                 : Optional.empty();

@@ -21,18 +21,14 @@ import java.util.function.Consumer;
  *                  request                                                response
  *   0 Acquire      uuid owner, i32 maxRecords, i32 maxBytes, i32 lockMs   i32 lockMs, list of range
  *   1 Await
- *   2 Acknowledge  uuid owner, list of (i64 first, i64 last, i8 type)
+ *   2 Acknowledge  uuid owner, list of (i64 first, i64 last, i8 type, i64 delayMs)
  *   3 Release      uuid owner
  *   4 Verify
- *   5 Describe                                                            i64 start, i32 leaderEpoch, i64 lag, i64 acquired, i64 failed
+ *   5 Describe                                                            i64 start, i32 leaderEpoch, i64 lag, i64 acquired, i64 failed, delays
  *   6 Undo         uuid owner, list of range
- *   7 Acknowledge  as 2, with an i64 delayMs after each type
+ *
+ *   delays         i64 records, i64 nextDueMs, i8 windowFull, i64 finished, i64 firstAvailable
  * </pre>
- *
- * <p>Earlier versions do not answer Undo, so nobody waits for it. Their Release counts no delivery.
- *
- * <p>Delays exist only from metadata level 12 on, where all nodes can read them. If the partition has due times, the response to
- * Describe ends with i64 records, i64 nextDueMs, i8 windowFull, i64 finished and i64 firstAvailable.
  */
 record ShareService(SharePartitions partitions) implements RelayedService<ShareRequest<?>, ShareResponse> {
     private static final int ACQUIRE = 0;
@@ -42,7 +38,6 @@ record ShareService(SharePartitions partitions) implements RelayedService<ShareR
     private static final int VERIFY = 4;
     private static final int DESCRIBE = 5;
     private static final int UNDO = 6;
-    private static final int ACKNOWLEDGE_WITH_DELAY = 7;
 
     @Override
     public void submit(ShareRequest<?> request, Consumer<ShareResponse> reply) {
@@ -75,15 +70,12 @@ record ShareService(SharePartitions partitions) implements RelayedService<ShareR
                     .i32(acquire.lockMs())
                     .toBytes();
         } else if (request instanceof ShareRequest.Acknowledge acknowledge) {
-            boolean hasDelay = acknowledge.hasDelay();
-            return ShareFields.request(hasDelay ? ACKNOWLEDGE_WITH_DELAY : ACKNOWLEDGE, key)
+            return ShareFields.request(ACKNOWLEDGE, key)
                     .uuid(acknowledge.owner())
-                    .list(acknowledge.acknowledgements(), (out, each) -> {
-                        out.i64(each.first()).i64(each.last()).i8(each.type().code());
-                        if (hasDelay) {
-                            out.i64(each.delayMs());
-                        }
-                    })
+                    .list(acknowledge.acknowledgements(), (out, each) -> out.i64(each.first())
+                            .i64(each.last())
+                            .i8(each.type().code())
+                            .i64(each.delayMs()))
                     .toBytes();
         } else if (request instanceof ShareRequest.Release release) {
             return ShareFields.request(RELEASE, key).uuid(release.owner()).toBytes();
@@ -110,15 +102,12 @@ record ShareService(SharePartitions partitions) implements RelayedService<ShareR
         return switch (type) {
             case ACQUIRE -> new ShareRequest.Acquire(key, in.uuid(), in.i32(), in.i32(), in.i32());
             case AWAIT -> new ShareRequest.Await(key);
-            case ACKNOWLEDGE, ACKNOWLEDGE_WITH_DELAY ->
+            case ACKNOWLEDGE ->
                 new ShareRequest.Acknowledge(
                         key,
                         in.uuid(),
                         in.list(each -> new Acknowledgement(
-                                each.i64(),
-                                each.i64(),
-                                Acknowledgement.Type.of(each.i8()),
-                                type == ACKNOWLEDGE ? Acknowledgement.GROUP_BACKOFF : each.i64())));
+                                each.i64(), each.i64(), Acknowledgement.Type.of(each.i8()), each.i64())));
             case RELEASE -> new ShareRequest.Release(key, in.uuid());
             case VERIFY -> new ShareRequest.Verify(key);
             case DESCRIBE -> new ShareRequest.Describe(key);
@@ -136,10 +125,9 @@ record ShareService(SharePartitions partitions) implements RelayedService<ShareR
             out.i64(described.startOffset()).i32(described.leaderEpoch());
             out.i64(described.lag()).i64(described.acquired()).i64(described.failed());
             Delays delays = described.delays();
-            if (!delays.equals(Delays.NONE)) {
-                out.i64(delays.records()).i64(delays.nextDueMs()).i8(delays.windowFull() ? 1 : 0);
-                out.i64(delays.finished()).i64(delays.firstAvailable());
-            }
+
+            out.i64(delays.records()).i64(delays.nextDueMs()).i8(delays.windowFull() ? 1 : 0);
+            out.i64(delays.finished()).i64(delays.firstAvailable());
         }
         return out.toBytes();
     }
@@ -160,6 +148,6 @@ record ShareService(SharePartitions partitions) implements RelayedService<ShareR
     }
 
     private static Delays readDelays(ByteReader in) {
-        return in.hasRemaining() ? new Delays(in.i64(), in.i64(), in.i8() != 0, in.i64(), in.i64()) : Delays.NONE;
+        return new Delays(in.i64(), in.i64(), in.i8() != 0, in.i64(), in.i64());
     }
 }

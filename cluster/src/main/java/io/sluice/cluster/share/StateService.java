@@ -13,8 +13,6 @@ import io.sluice.cluster.metadata.ByteReader;
 import io.sluice.cluster.metadata.ByteWriter;
 import io.sluice.cluster.relay.RelayedService;
 import io.sluice.log.ErrorCode;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -27,13 +25,10 @@ import java.util.function.Consumer;
  *   3 Write        i32 leaderEpoch, i64 incarnation, ranges
  *   4 Summarize    i64 logStartOffset
  *
- *   response       i16 error, i64 incarnation, i64 startOffset, i64 finished, i64 failed, ranges
+ *   response       i16 error, i64 incarnation, i64 startOffset, i64 finished, i64 failed, ranges, i64 lastDueMs
  *   term           i32 partition, i32 leaderEpoch
- *   ranges         list of (i64 first, i64 last, i8 state, i16 deliveryCount)
+ *   ranges         list of (i64 first, i64 last, i8 state, i16 deliveryCount, i64 dueMs)
  * </pre>
- *
- * <p>Due times exist only from metadata level 12 on, where all nodes can read them. A Write that has some ends with an
- * i64 dueMs for each range. The response of a state that has had some ends with the same, and an i64 lastDueMs.
  */
 public record StateService(StateCoordinators coordinators) implements RelayedService<StateRequest, StateResponse> {
     private static final int INITIALIZE = 0;
@@ -61,14 +56,11 @@ public record StateService(StateCoordinators coordinators) implements RelayedSer
     public byte[] encode(StateRequest request) {
         ShareKey key = request.key();
         if (request instanceof StateRequest.Write write) {
-            ByteWriter out = ShareFields.request(WRITE, key)
+            return ShareFields.request(WRITE, key)
                     .i32(write.leaderEpoch())
                     .i64(write.incarnation())
-                    .list(write.ranges(), StateService::writeRange);
-            if (write.ranges().stream().anyMatch(StateRange::hasDueTime)) {
-                write.ranges().forEach(range -> out.i64(range.dueMs()));
-            }
-            return out.toBytes();
+                    .list(write.ranges(), StateService::writeRange)
+                    .toBytes();
         } else if (request instanceof StateRequest.Read read) {
             return ShareFields.request(READ, key)
                     .i32(read.leaderEpoch())
@@ -104,7 +96,7 @@ public record StateService(StateCoordinators coordinators) implements RelayedSer
                     new StateRequest.Initialize(key, new CoordinatorTerm(in.i32(), in.i32()), in.i32(), in.i64());
                 case DELETE -> new StateRequest.Delete(key, new CoordinatorTerm(in.i32(), in.i32()), in.i32());
                 case READ -> new StateRequest.Read(key, in.i32(), in.i64(), in.i64());
-                case WRITE -> new StateRequest.Write(key, in.i32(), in.i64(), readRanges(in));
+                case WRITE -> new StateRequest.Write(key, in.i32(), in.i64(), in.list(StateService::readRange));
                 case SUMMARIZE -> new StateRequest.Summarize(key, in.i64());
                 default -> throw ShareFields.unknown(type);
             };
@@ -114,18 +106,15 @@ public record StateService(StateCoordinators coordinators) implements RelayedSer
     @Override
     public byte[] encodeResponse(StateRequest request, StateResponse response) {
         Progress.Summary summary = response.summary();
-        ByteWriter out = new ByteWriter()
+        return new ByteWriter()
                 .i16(response.error().code())
                 .i64(response.incarnation())
                 .i64(summary.startOffset())
                 .i64(summary.finished())
                 .i64(summary.failed())
-                .list(response.ranges(), StateService::writeRange);
-        if (response.lastDueMs() != StateRange.NO_DELAY) {
-            response.ranges().forEach(range -> out.i64(range.dueMs()));
-            out.i64(response.lastDueMs());
-        }
-        return out.toBytes();
+                .list(response.ranges(), StateService::writeRange)
+                .i64(response.lastDueMs())
+                .toBytes();
     }
 
     @Override
@@ -136,24 +125,19 @@ public record StateService(StateCoordinators coordinators) implements RelayedSer
                         ErrorCode.of(in.i16()),
                         in.i64(),
                         new Progress.Summary(in.i64(), in.i64(), in.i64()),
-                        readRanges(in),
-                        in.hasRemaining() ? in.i64() : StateRange.NO_DELAY));
+                        in.list(StateService::readRange),
+                        in.i64()));
     }
 
     private static void writeRange(ByteWriter out, StateRange range) {
-        out.i64(range.first()).i64(range.last()).i8(range.state().code()).i16(range.deliveryCount());
-    }
-
-    private static List<StateRange> readRanges(ByteReader in) {
-        List<StateRange> ranges = new ArrayList<>(in.list(StateService::readRange));
-        if (in.hasRemaining()) {
-            ranges.replaceAll(range ->
-                    new StateRange(range.first(), range.last(), range.state(), range.deliveryCount(), in.i64()));
-        }
-        return ranges;
+        out.i64(range.first())
+                .i64(range.last())
+                .i8(range.state().code())
+                .i16(range.deliveryCount())
+                .i64(range.dueMs());
     }
 
     private static StateRange readRange(ByteReader in) {
-        return new StateRange(in.i64(), in.i64(), DeliveryState.of(in.i8()), in.i16());
+        return new StateRange(in.i64(), in.i64(), DeliveryState.of(in.i8()), in.i16(), in.i64());
     }
 }

@@ -3,7 +3,6 @@ package io.sluice.cluster.tier;
 
 import io.sluice.cluster.controller.ControllerClient;
 import io.sluice.cluster.controller.ControllerRequest;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataPublisher;
 import io.sluice.log.ErrorCode;
 import java.io.IOException;
@@ -35,10 +34,7 @@ record MetadataIdentity(MetadataPublisher images, ControllerClient controller) i
 
     @Override
     public UUID propose(UUID id) throws IOException {
-        if (MetadataLevels.of(images.image()) < MetadataLevels.TIERING) {
-            throw new IOException(
-                    "the cluster's metadata is below level " + MetadataLevels.TIERING + ". Finish the upgrade");
-        }
+
         ErrorCode error = controller
                 .ask(new ControllerRequest.SetTierStore(id), TIMEOUT_MS)
                 .toCompletableFuture()

@@ -78,14 +78,6 @@ class GroupConfigsTest {
         assertThat(set(stored, "share.auto.offset.reset", "earliest").configs()).hasSize(3);
     }
 
-    @ParameterizedTest
-    @CsvSource({"-1", "many"})
-    void anInvalidStreamsDefaultDoesNotStopANode(String value) {
-        var configs = new GroupConfigs(BrokerSettings.parse(Map.of("group.streams.num.standby.replicas", value)));
-
-        assertThat(configs.of(Map.of()).intValue(GroupConfigs.STANDBYS)).isZero();
-    }
-
     @Test
     void aVariableFromAClientStaysText() {
         assertThat(set(Map.of(), "errors.deadletterqueue.topic.name", "${env:PATH}")

@@ -3,7 +3,6 @@ package io.sluice.cluster.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.PossibleLoss;
 import io.sluice.log.ErrorCode;
 import java.util.List;
@@ -11,7 +10,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class ConfirmSetTest {
-    private final TieredMetadata cluster = new TieredMetadata(MetadataLevels.TIERING).start(1, 2, 3);
+    private final TieredMetadata cluster = new TieredMetadata().start(1, 2, 3);
     private final UUID topic = cluster.create("t").id();
 
     @Test

@@ -28,7 +28,6 @@ import io.sluice.cluster.security.SubjectId;
 import io.sluice.cluster.security.acl.AclFilter;
 import io.sluice.log.ErrorCode;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -101,30 +100,6 @@ class ControllerCodecTest {
         assertThat(SecuritySamples.kindsOf(ControllerRequest.class))
                 .as("kinds of requests")
                 .hasSize(ALL.size());
-    }
-
-    /** A controller of an older program refuses what it does not know, and the broker could not start. */
-    @Test
-    void aBrokerWithoutEndpointsIsToldAsProgramsOfLevel1KnowIt() {
-        // Given
-        ControllerRequest<?> request =
-                new ControllerRequest.RegisterBroker(2, "h", 9092, null, ID, new MetadataLevels(1, 2));
-
-        // When
-        byte[] bytes = ControllerCodec.encode(request);
-
-        // Then
-        assertThat(HexFormat.of().formatHex(bytes))
-                .isEqualTo("02" + "01" + "00000002" + "0000000168" + "00002384" + "ffffffff" + "0000000000000003"
-                        + "0000000000000004" + "0001" + "0002");
-        assertThat(ControllerCodec.decode(bytes)).isEqualTo(request);
-    }
-
-    @Test
-    void theTransactionVersionIsSentAsOlderNodesKnowIt() {
-        assertThat(ControllerCodec.encode(
-                        new ControllerRequest.SetFeature(ClusterFeature.TRANSACTION, (short) 2, true, false)))
-                .containsExactly(17, 0, 0, 2, 1, 0);
     }
 
     @Test

@@ -5,17 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.Controller.Outcome;
-import io.sluice.cluster.metadata.MetadataImage.Endpoint;
 import io.sluice.cluster.metadata.MetadataLevels;
-import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.log.ErrorCode;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class LevelRaisingTest {
-    private static final MetadataLevels OLD = new MetadataLevels(1, 1);
-    private static final MetadataLevels NEW = new MetadataLevels(1, 2);
+    private static final short NOW = MetadataLevels.KNOWN.max();
+    private static final short NEXT = (short) (NOW + 1);
+    private static final MetadataLevels OLD = MetadataLevels.KNOWN;
+    private static final MetadataLevels NEW = new MetadataLevels(1, NEXT);
 
     private ControllerCore core = core(OLD);
     private ClusterImage image = ClusterImage.EMPTY;
@@ -51,15 +51,15 @@ class LevelRaisingTest {
         // When
         register(1, NEW);
         core = core(NEW);
-        Outcome tooEarly = raise(2);
+        Outcome tooEarly = raise(NEXT);
         register(2, NEW);
-        Outcome inTime = raise(2);
+        Outcome inTime = raise(NEXT);
 
         // Then
         assertThat(tooEarly.error()).isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
-        assertThat(tooEarly.message()).contains("brokers [2]").contains("level 2");
+        assertThat(tooEarly.message()).contains("brokers [2]").contains("level " + NEXT);
         assertThat(inTime).isEqualTo(Outcome.DONE);
-        assertThat(MetadataLevels.of(image)).isEqualTo((short) 2);
+        assertThat(MetadataLevels.of(image)).isEqualTo(NEXT);
     }
 
     @Test
@@ -85,11 +85,11 @@ class LevelRaisingTest {
         run(new ControllerRequest.Bootstrap("c", 8, List.of(1)));
 
         // When
-        Outcome down = raise(1);
+        Outcome down = raise(NOW);
 
         // Then
         assertThat(down.error()).isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
-        assertThat(MetadataLevels.of(image)).isEqualTo((short) 2);
+        assertThat(MetadataLevels.of(image)).isEqualTo(NEXT);
     }
 
     @Test
@@ -99,30 +99,12 @@ class LevelRaisingTest {
         register(1, NEW);
 
         // Then
-        assertThat(raise(2).error()).isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
-        assertThat(raise(1)).isEqualTo(Outcome.DONE);
+        assertThat(raise(NEXT).error()).isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
+        assertThat(raise(NOW)).isEqualTo(Outcome.DONE);
     }
 
     @Test
     void aClusterFromBeforeLevelsIsAtTheFirst() {
         assertThat(MetadataLevels.of(ClusterImage.EMPTY)).isEqualTo((short) 1);
-    }
-
-    @Test
-    void theListenersOfABrokerAreWrittenFromLevel2On() {
-        // Given
-        List<Endpoint> listeners = List.of(new Endpoint("INSIDE", "h", 1), new Endpoint("OUTSIDE", "o", 2));
-        ControllerRequest<ErrorCode> request = new ControllerRequest.RegisterBroker(
-                1, "h", 1, null, new UUID(0, 1), new MetadataLevels(1, 2), listeners);
-
-        // When
-        run(request);
-        List<Endpoint> atLevel1 = image.brokers().get(1).endpoints();
-        image = image.with(List.of(new MetadataRecord.FeatureLevelSet(MetadataLevels.FEATURE, (short) 2)), 10);
-        run(request);
-
-        // Then
-        assertThat(atLevel1).isEmpty();
-        assertThat(image.brokers().get(1).endpoints()).isEqualTo(listeners);
     }
 }

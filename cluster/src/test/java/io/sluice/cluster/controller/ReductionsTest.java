@@ -9,7 +9,6 @@ import io.sluice.cluster.controller.ControllerRequest.ReportReplicas;
 import io.sluice.cluster.controller.ControllerRequest.StandingReport;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.log.ErrorCode;
 import java.util.ArrayList;
@@ -22,13 +21,12 @@ import org.junit.jupiter.api.Test;
 class ReductionsTest {
     private static final UUID ORDERS = new UUID(7, 7);
 
-    private ClusterImage image = image(MetadataLevels.MISSING_REPLICAS, List.of(1, 2));
+    private ClusterImage image = image(List.of(1, 2));
 
-    private static ClusterImage image(short level, List<Integer> replicas) {
+    private static ClusterImage image(List<Integer> replicas) {
         return ClusterImage.EMPTY.with(
                 List.of(
                         new MetadataRecord.ClusterCreated("c", 1),
-                        new MetadataRecord.FeatureLevelSet(MetadataLevels.FEATURE, level),
                         new MetadataRecord.PlacementGroupsSet(List.of(List.of(1, 2, 3))),
                         new MetadataRecord.TopicCreated(
                                 ORDERS, "orders", false, List.of(new PartitionInfo(0, 0, replicas)), Map.of())),
@@ -116,7 +114,7 @@ class ReductionsTest {
     @Test
     void oneAfterTheOtherOfThreeMayGo() {
         // Given
-        image = image(MetadataLevels.MISSING_REPLICAS, List.of(1, 2, 3));
+        image = image(List.of(1, 2, 3));
 
         // When
         reduce(0, true, List.of(2, 3), 1);
@@ -131,7 +129,7 @@ class ReductionsTest {
     @Test
     void withoutAMajorityNobodyGoesOn() {
         // Given
-        image = image(MetadataLevels.MISSING_REPLICAS, List.of(1, 2, 3));
+        image = image(List.of(1, 2, 3));
 
         // When
         reduce(0, false, List.of(3), 1, 2);
@@ -144,7 +142,7 @@ class ReductionsTest {
     @Test
     void aSetThatIsNotKnownToBeInForceIsTakenBackAndNotReducedFurther() {
         // Given
-        image = image(MetadataLevels.MISSING_REPLICAS, List.of(1, 2, 3));
+        image = image(List.of(1, 2, 3));
         reduce(0, true, List.of(2, 3), 1);
 
         // When
@@ -167,15 +165,5 @@ class ReductionsTest {
 
         // Then
         assertThat(orders().replicas()).containsExactly(2);
-    }
-
-    @Test
-    void theFirstLevelOfTheMetadataDoesNotKnowOfMissingReplicas() {
-        // Given
-        image = image(MetadataLevels.FIRST.max(), List.of(1, 2));
-
-        // When, then
-        assertThat(reduce(0, true, List.of(2), 1)).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
-        assertThat(orders().replicas()).containsExactly(1, 2);
     }
 }

@@ -7,12 +7,10 @@ import io.sluice.cluster.backup.SavedMetadata;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.Controller.Outcome;
 import io.sluice.cluster.metadata.ImageSnapshot;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.security.Principal;
 import io.sluice.cluster.security.Revocations;
 import io.sluice.cluster.security.SubjectId;
-import io.sluice.log.ErrorCode;
 import io.sluice.testing.Seed;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -27,7 +25,7 @@ class RevocationChangesTest {
     private static final SubjectId ANN = subject("shop", "ann");
     private static final SubjectId BOB = subject("shop", "bob");
 
-    private TieredMetadata cluster = new TieredMetadata(MetadataLevels.GRANTS).start(1);
+    private final TieredMetadata cluster = new TieredMetadata().start(1);
 
     private record Issued(SubjectId subject, long stamp) {}
 
@@ -129,12 +127,5 @@ class RevocationChangesTest {
         }
 
         assertThat(image.security().revocations().size()).isEqualTo(100_000);
-    }
-
-    @Test
-    void aClusterBelowTheLevelRefuses() {
-        cluster = new TieredMetadata(MetadataLevels.GRANTS - 1).start(1);
-
-        assertThat(revoke(ANN, 0).error()).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
     }
 }

@@ -8,7 +8,6 @@ import static io.sluice.cluster.metadata.SecuritySamples.SHA_256;
 import static io.sluice.cluster.metadata.SecuritySamples.SHA_512;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.metadata.ClusterFeature;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.metadata.Controller.Outcome;
@@ -33,21 +32,21 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What metadata levels 4 to 6 add. Every request and answer goes through its codec, and every image through a snapshot. */
+/** Changes of users, ACLs, quotas and sessions. Every request and answer goes through its codec, and every image through a snapshot. */
 class SecurityChangesTest {
     private ControllerCore core;
     private ClusterImage image = ClusterImage.EMPTY;
 
-    private void startController(int level) {
-        startController(level, Users.EMPTY.with(Map.of("admin", List.of(SHA_256))));
+    private void startController() {
+        startController(Users.EMPTY.with(Map.of("admin", List.of(SHA_256))));
     }
 
-    private void startController(int level, Users firstUsers) {
+    private void startController(Users firstUsers) {
         core = new ControllerCore(
                 new ControllerCoreTest.Rules(),
                 new PartitionLimits(10, 100, 0),
                 UUID::randomUUID,
-                new MetadataLevels(1, level),
+                MetadataLevels.KNOWN,
                 firstUsers);
         run(new ControllerRequest.Bootstrap("c", 8, List.of(1)));
     }
@@ -75,52 +74,10 @@ class SecurityChangesTest {
 
     @Test
     void aNewClusterHasItsFirstUsersAndKafkasPlacement() {
-        startController(5);
+        startController();
         assertThat(image.security().users().credentials("admin")).containsExactly(SHA_256);
         assertThat(image.security().secret()).isPresent();
         assertThat(image.placesGroupsLikeKafka()).isTrue();
-    }
-
-    @Test
-    void anUpgradedClusterGetsFeaturesAndASecretButKeepsItsPlacement() {
-        startController(3);
-        startController(5);
-        run(new ControllerRequest.RaiseLevel((short) 5, false));
-        assertThat(List.of(ClusterFeature.TRANSACTION, ClusterFeature.GROUP, ClusterFeature.SHARE))
-                .allMatch(feature -> feature.of(image) == feature.max());
-        assertThat(ClusterFeature.STREAMS.of(image)).isZero();
-        assertThat(image.security().secret()).isPresent();
-        assertThat(image.security().users().names()).isEmpty();
-        assertThat(image.placesGroupsLikeKafka()).isFalse();
-    }
-
-    @Test
-    void aClientsTopicIsNotTakenOverAsShareState() {
-        startController(3);
-        image = image.with(
-                List.of(new MetadataRecord.TopicCreated(
-                        UUID.randomUUID(), "__share_group_state", false, List.of(), Map.of())),
-                1);
-        startController(5);
-        assertThat(run(new ControllerRequest.RaiseLevel((short) 5, false)).message())
-                .contains("reserves the topic name __share_group_state");
-    }
-
-    @Test
-    void nothingIsWrittenBelowItsLevel() {
-        startController(3);
-        List<MetadataRecord> before = image.records();
-        assertThat(run(new ControllerRequest.CreateAcls(List.of(READ))).error())
-                .isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
-        assertThat(run(new ControllerRequest.SetFeature(ClusterFeature.SHARE, (short) 1, false, false))
-                        .message())
-                .contains("level 5");
-        assertThat(List.of(
-                        set(ResourceType.GROUP, "g", "k", "v"),
-                        set(ResourceType.BROKER, "", "errors.deadletterqueue.topic.name.prefix", "x"),
-                        set(ResourceType.BROKER, "", "sluice.security.secret.version", "1")))
-                .containsOnly(ErrorCode.INVALID_CONFIG);
-        assertThat(image.records()).isEqualTo(before);
     }
 
     private ErrorCode logOut(String user, long session, long expiresAtMs, long nowMs) {
@@ -131,7 +88,7 @@ class SecurityChangesTest {
 
     @Test
     void logoutsAreKeptUntilTheirSessionsHaveExpired() {
-        startController(6);
+        startController();
         logOut("ann", 1, 100, 0);
         logOut("bob", 3, 300, 0);
         logOut("bob", 2, 100, 0);
@@ -146,16 +103,8 @@ class SecurityChangesTest {
     }
 
     @Test
-    void noLogoutIsWrittenWhileEarlierReleasesMayRun() {
-        startController(5);
-
-        assertThat(logOut("ann", 1, 100, 0)).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
-        assertThat(image.security().logouts()).isEmpty();
-    }
-
-    @Test
     void deletingAnAclLeavesTheOthersOfItsResource() {
-        startController(5);
+        startController();
         run(new ControllerRequest.CreateAcls(List.of(READ, NO_WRITE, READ)));
         var deleted = run(new ControllerRequest.DeleteAcls(List.of(AclFilter.of(READ), AclFilter.of(READ))));
         assertThat(deleted.byFilter()).containsExactly(List.of(READ), List.of(READ));
@@ -164,14 +113,14 @@ class SecurityChangesTest {
 
     @Test
     void entriesBeyondTheLimitAreRefused() {
-        startController(5);
+        startController();
         assertThat(run(new ControllerRequest.CreateAcls(acls(4))).message()).contains("sluice.metadata.entries.max");
         assertThat(image.security().acls().all()).isEmpty();
     }
 
     @Test
     void deletionsAreLimitedButWorkAboveTheLimitOfEntries() {
-        startController(5);
+        startController();
         List<Acl> many = acls(SecurityChanges.DELETIONS_MAX + 1);
         image = image.with(many.stream().map(MetadataRecord.AclAdded::new).toList(), 1);
         assertThat(run(new ControllerRequest.DeleteAcls(List.of(AclFilter.ALL)))
@@ -185,7 +134,7 @@ class SecurityChangesTest {
 
     @Test
     void eachChangeOfAUserHasItsOwnOutcome() {
-        startController(5);
+        startController();
         var outcomes = run(new ControllerRequest.AlterUsers(List.of(
                 UserChange.delete("admin", ScramMechanism.SHA_512),
                 UserChange.set("a", SHA_512),
@@ -198,30 +147,30 @@ class SecurityChangesTest {
 
     @Test
     void aClusterThatHasNeverHadAUserGetsTheFirstUsersAtARestart() {
-        startController(5, Users.EMPTY);
-        startController(5);
+        startController(Users.EMPTY);
+        startController();
         assertThat(image.security().users().credentials("admin")).containsExactly(SHA_256);
     }
 
     @Test
     void aClusterWithAnotherUserGetsNoFirstUsers() {
-        startController(5, Users.EMPTY);
+        startController(Users.EMPTY);
         run(new ControllerRequest.AlterUsers(List.of(UserChange.set("ann", SHA_512))));
-        startController(5);
+        startController();
         assertThat(image.security().users().names()).containsExactly("ann");
     }
 
     @Test
     void aDeletedFirstUserDoesNotReturnAfterARestart() {
-        startController(5);
+        startController();
         run(new ControllerRequest.AlterUsers(List.of(UserChange.delete("admin", ScramMechanism.SHA_256))));
-        startController(5);
+        startController();
         assertThat(image.security().users().names()).isEmpty();
     }
 
     @Test
     void quotasAndGroupSettingsAreStoredAndSharedWithLaterImages() {
-        startController(5);
+        startController();
         run(new ControllerRequest.AlterQuotas(List.of(QUOTA)));
         set(ResourceType.GROUP, "g", "k", "v");
         ClusterImage later = image.with(List.of(new MetadataRecord.ProducerIdsAllocated(1)), 2);
@@ -232,8 +181,8 @@ class SecurityChangesTest {
 
     @Test
     void writingTheVersionBackToOneBrokerKeepsTheSecret() {
-        startController(5);
-        run(new ControllerRequest.RegisterBroker(1, "h", 9092, null, new UUID(0, 1), new MetadataLevels(1, 5)));
+        startController();
+        run(new ControllerRequest.RegisterBroker(1, "h", 9092, null, new UUID(0, 1)));
         set(ResourceType.BROKER, "", "sluice.security.secret.version", "1");
         ClusterSecret before = image.security().secret().orElseThrow();
 
@@ -245,7 +194,7 @@ class SecurityChangesTest {
 
     @Test
     void aNewVersionRotatesTheSecretOnce() {
-        startController(5);
+        startController();
         ClusterSecret before = image.security().secret().orElseThrow();
         set(ResourceType.BROKER, "", "sluice.security.secret.version", "1");
         set(ResourceType.BROKER, "", "other", "1");

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.metadata.Controller.ResourceType;
 import io.sluice.cluster.metadata.InternalTopic;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.TierImage;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogConfig;
@@ -24,7 +23,7 @@ class TierChangesTest {
     private static final String OFF = "remote.storage.enable=false";
     private static final String MAY_DELETE = "remote.log.delete.on.disable=true";
 
-    private TieredMetadata cluster = new TieredMetadata(MetadataLevels.TIERING).start(1);
+    private TieredMetadata cluster = new TieredMetadata().start(1);
 
     private Controller.ConfigResult alter(String... changes) {
         return cluster.alter(ResourceType.TOPIC, "t", false, changes);
@@ -142,20 +141,8 @@ class TierChangesTest {
     }
 
     @Test
-    void belowTheLevelNothingIsTiered() {
-        cluster = new TieredMetadata(MetadataLevels.SQL, "sluice.tier.default=true").start(1);
-
-        assertThat(cluster.create("t", ON).message()).startsWith("Tiered topics need metadata level 10");
-        assertThat(cluster.create("t").configs()).isEmpty();
-        assertThat(cluster.create("off", OFF).error()).isEqualTo(ErrorCode.NONE);
-        assertThat(cluster.run(new ControllerRequest.SetTierStore(new UUID(0, 1))))
-                .isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
-    }
-
-    @Test
     void severalBrokersNeedAStore() {
-        TieredMetadata withStore =
-                new TieredMetadata(MetadataLevels.TIERING, "sluice.tier.store=s3://archive/a").start(1, 2);
+        TieredMetadata withStore = new TieredMetadata("sluice.tier.store=s3://archive/a").start(1, 2);
         cluster.register(2);
 
         assertThat(cluster.create("t", ON).message()).contains("set sluice.tier.store on every node");
@@ -164,7 +151,7 @@ class TierChangesTest {
 
     @Test
     void theDefaultTiersNewTopicsUnlessTheyAreCompactedOrInternalOrSayOtherwise() {
-        cluster = new TieredMetadata(MetadataLevels.TIERING, "sluice.tier.default=true").start(1);
+        cluster = new TieredMetadata("sluice.tier.default=true").start(1);
 
         List<Controller.TopicResult> results = List.of(
                 cluster.create("t"),

@@ -11,7 +11,6 @@ import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.metadata.ImageSnapshot;
 import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.log.LogCorruptException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -27,10 +26,9 @@ public final class TieredMetadata {
     private ClusterImage image = ClusterImage.EMPTY;
 
     /** @param settings of the node, each as {@code key=value} */
-    public TieredMetadata(int level, String... settings) {
+    public TieredMetadata(String... settings) {
         rules = new CatalogConfigRules(BrokerSettings.parse(map(settings)), InternalTopics.with(List.of()), Map.of());
-        core = new ControllerCore(
-                rules, new PartitionLimits(100, 1_000, 0), UUID::randomUUID, new MetadataLevels(1, level));
+        core = new ControllerCore(rules, new PartitionLimits(100, 1_000, 0), UUID::randomUUID);
     }
 
     /** A new cluster whose brokers are registered. */

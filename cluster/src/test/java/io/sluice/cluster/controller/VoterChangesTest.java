@@ -8,7 +8,6 @@ import io.sluice.cluster.backup.SavedMetadata;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.Controller.Outcome;
 import io.sluice.cluster.metadata.ImageSnapshot;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.log.ErrorCode;
 import java.io.IOException;
@@ -23,7 +22,7 @@ class VoterChangesTest {
     private static final Decision<ErrorCode> WRITE =
             new Decision<>(List.of(new MetadataRecord.ProducerIdsAllocated(1)), ErrorCode.NONE);
 
-    private final TieredMetadata cluster = new TieredMetadata(MetadataLevels.VOTERS).start(1, 2, 3, 4);
+    private final TieredMetadata cluster = new TieredMetadata().start(1, 2, 3, 4);
 
     @ParameterizedTest
     @CsvSource({"3, +1, 13, 31", "123, +4, 124, 1234", "123, -3, 12, 12", "12, -1, 12, 2"})
@@ -79,13 +78,6 @@ class VoterChangesTest {
                 .contains(known);
         assertThat(VoterChanges.recording(record(2, "12").set(), image("12"), WRITE))
                 .isEqualTo(WRITE);
-    }
-
-    @Test
-    void nothingIsRecordedThatAnOlderNodeCouldNotRead() {
-        ClusterImage older = new TieredMetadata(MetadataLevels.TIERING).start(1).image();
-
-        assertThat(VoterChanges.recording(record(0, "1").set(), older, WRITE)).isEqualTo(WRITE);
     }
 
     @Test

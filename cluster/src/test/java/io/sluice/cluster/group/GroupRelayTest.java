@@ -20,7 +20,6 @@ import io.sluice.cluster.membership.TestCluster;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.relay.CoordinatorLocator;
 import io.sluice.cluster.relay.RelayLimits;
@@ -54,7 +53,7 @@ class GroupRelayTest {
         final RelayMeters meters = new RelayMeters();
         final Peers peers;
         final GroupAccess access;
-        volatile ClusterImage image = IMAGE;
+        final ClusterImage image = IMAGE;
 
         Broker(TestCluster cluster, int id) {
             Leaderships leaderships = new Leaderships();
@@ -125,7 +124,7 @@ class GroupRelayTest {
     }
 
     @Test
-    void aLargeResponseArrivesInChunksOnceAllNodesKnowThem() throws Exception {
+    void aLargeResponseArrivesInChunks() throws Exception {
         // Given
         for (int partition = 0; partition < 1_000; partition++) {
             coordinating.coordinators.commit("large", partition, 7L * partition);
@@ -133,18 +132,13 @@ class GroupRelayTest {
         for (int partition = 0; partition < 3_000; partition++) {
             coordinating.coordinators.commit("huge", partition, 0);
         }
-        assertThat(offsets(asking, "large").error()).isEqualTo(ErrorCode.MESSAGE_TOO_LARGE);
-
-        // When
-        var raised = new MetadataRecord.FeatureLevelSet(MetadataLevels.FEATURE, MetadataLevels.RELAY_CHUNKS);
-        coordinating.image = IMAGE.with(List.of(raised), 2);
 
         // Then
         assertThat(offsets(asking, "large").offsets())
                 .hasSize(1_000)
                 .isEqualTo(offsets(coordinating, "large").offsets());
         assertThat(offsets(asking, "huge").error()).isEqualTo(ErrorCode.MESSAGE_TOO_LARGE);
-        assertThat(coordinating.meters.tooLarge.sum()).isEqualTo(2);
+        assertThat(coordinating.meters.tooLarge.sum()).isEqualTo(1);
     }
 
     private static FetchedOffsets offsets(Broker broker, String group) throws Exception {

@@ -10,6 +10,7 @@ import akka.cluster.MemberStatus;
 import com.typesafe.config.ConfigFactory;
 import io.sluice.actors.replication.ReplicaSet;
 import io.sluice.cluster.membership.ClusterDoor.RefusedException;
+import io.sluice.cluster.metadata.ByteWriter;
 import io.sluice.cluster.node.AkkaConfigs;
 import io.sluice.cluster.voters.KnownVoters;
 import io.sluice.testing.Patience;
@@ -36,6 +37,8 @@ class ClusterDoorIT {
     private static final List<Integer> VOTERS = List.of(1, 2, 3);
     private static final String ID = "cluster";
     private static final int SECONDS = 90;
+    private static final String FULL_STOP =
+            ", and they can't run together: stop all nodes, upgrade them, and start them again";
 
     @TempDir
     private Path folder;
@@ -81,6 +84,46 @@ class ClusterDoorIT {
                 .during(Duration.ofSeconds(2))
                 .atMost(Duration.ofSeconds(SECONDS))
                 .until(() -> !entered.isDone() && members(one) == 0);
+    }
+
+    @Test
+    void aNodeOfAnEarlierVersionIsToldToStopAllNodes() throws Exception {
+        ActorSystem<Void> one = founded(ID);
+        ActorSystem<Void> two = system(2);
+        CompletableFuture<Void> entered = enter(two, 2, List.of(nowhere(two)), VOTERS, ID);
+
+        tellAsEarlierVersion(one, "K1", sender(2, two).string(ID).i32List(VOTERS));
+
+        assertRefused(entered, "node 2 runs an earlier version of Sluice than node 1" + FULL_STOP);
+    }
+
+    @Test
+    void aClusterOfAnEarlierVersionIsNotJoined() throws Exception {
+        ActorSystem<Void> two = system(2);
+        CompletableFuture<Void> entered = enter(two, 2, List.of(nowhere(two)), VOTERS, ID);
+        ByteWriter view =
+                sender(1, two).string(ID).i32List(VOTERS).i32(0).i8(1).i8(1).i8(1);
+
+        tellAsEarlierVersion(two, "K2", view.i64(77));
+
+        assertRefused(entered, "node 1 runs an earlier version of Sluice than node 2" + FULL_STOP);
+    }
+
+    private static ByteWriter sender(int broker, ActorSystem<Void> at) {
+        return new ByteWriter()
+                .i32(broker)
+                .string("127.0.0.1")
+                .i32(address(at).getPort().orElseThrow());
+    }
+
+    private static void tellAsEarlierVersion(ActorSystem<Void> to, String manifest, ByteWriter message)
+            throws Exception {
+        to.classicSystem()
+                .actorSelection("/system/cluster-door")
+                .resolveOne(Patience.WITHIN)
+                .toCompletableFuture()
+                .get()
+                .tell(DoorMessage.decode(manifest, message.toBytes()), akka.actor.ActorRef.noSender());
     }
 
     @Test

@@ -49,6 +49,6 @@ class JoinRuleTest {
     }
 
     private static VoterView stored(List<Integer> voters, boolean hasMetadata) {
-        return new VoterView("id", voters, 4, VoterView.Source.STORED, false, hasMetadata);
+        return new VoterView("id", voters, 4, true, false, hasMetadata);
     }
 }

@@ -3,8 +3,6 @@ package io.sluice.cluster.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PeerTrustTest {
@@ -13,14 +11,14 @@ class PeerTrustTest {
     private final PeerTrust two = new PeerTrust(2, SecurityProfile.NONE);
 
     private byte[] signatureOfTwo() {
-        one.joined(2, true);
+        one.joined(2);
         two.introduced(one.introductionTo(2).orElseThrow());
         return two.toward(1).orElseThrow().sign("test", MESSAGE);
     }
 
     @Test
     void aKeyProvesOneNodeForOnePurpose() {
-        one.joined(3, true);
+        one.joined(3);
 
         byte[] signature = signatureOfTwo();
 
@@ -40,19 +38,8 @@ class PeerTrustTest {
         one.gone(2);
 
         assertThat(one.from(2)).isEmpty();
-        one.joined(2, true);
+        one.joined(2);
         assertThat(one.from(2).orElseThrow().verifies("test", MESSAGE, signature))
                 .isFalse();
-    }
-
-    @Test
-    void anOlderNodeIsExemptUntilItLeavesOrIsUpgraded() {
-        List.of(2, 3, 4).forEach(broker -> one.joined(broker, false));
-
-        one.gone(2);
-        one.joined(3, true);
-
-        assertThat(IntStream.rangeClosed(1, 5).filter(one::predatesKeys)).containsExactly(4);
-        assertThat(one.introductionTo(4)).isEmpty();
     }
 }

@@ -158,15 +158,10 @@ final class SimulatedProcess {
             return join.view(world.nowMs());
         } else if (world.makes(MembershipMistake.A_NODE_WITHOUT_DATA_SUPPORTS_AT_ONCE)) {
             return new VoterView(
-                    theirs.clusterId(), theirs.ids(), theirs.version(), theirs.source(), true, theirs.hasMetadata());
+                    theirs.clusterId(), theirs.ids(), theirs.version(), theirs.isStored(), true, theirs.hasMetadata());
         } else if (world.makes(MembershipMistake.ONLY_MEMBERS_PASS_SETS_ON) && theirs.version() > 0) {
             return new VoterView(
-                    theirs.clusterId(),
-                    theirs.ids(),
-                    theirs.version(),
-                    VoterView.Source.FLAG,
-                    theirs.hearsAll(),
-                    theirs.hasMetadata());
+                    theirs.clusterId(), theirs.ids(), theirs.version(), false, theirs.hearsAll(), theirs.hasMetadata());
         }
         return theirs;
     }

@@ -141,32 +141,26 @@ class MetadataCodecTest {
     }
 
     @Test
-    void theBytesStayWhatTheyAre() {
-        // Given
+    void aBrokerWithoutEndpointsIsRead() {
         MetadataRecord record = new MetadataRecord.BrokerRegistered(1, "h", 9092, null, 2, ID, MetadataLevels.FIRST);
 
-        // When
-        String bytes = HexFormat.of().formatHex(MetadataCodec.encode(record));
+        String bytes = "0002" + "01" + "00000001" + "0000000168" + "00002384" + "ffffffff" + "0000000000000002"
+                + "0102030405060708090a0b0c0d0e0f10" + "0001" + "0001";
 
-        // Then
-        assertThat(bytes)
-                .isEqualTo("0002" + "01" + "00000001" + "0000000168" + "00002384" + "ffffffff" + "0000000000000002"
-                        + "0102030405060708090a0b0c0d0e0f10" + "0001" + "0001");
+        assertThat(MetadataCodec.decode(ByteBuffer.wrap(HexFormat.of().parseHex(bytes))))
+                .isEqualTo(record);
     }
 
     @Test
-    void whatTheFirstLevelKnowsOfAPartitionIsWrittenAsItWasThen() {
-        // Given
+    void aPartitionOfTheFirstLevelIsRead() {
         MetadataRecord record = new MetadataRecord.PartitionsChanged(
                 ID, List.of(new MetadataImage.PartitionInfo(2, 7, List.of(1), 5, List.of(3), null)));
 
-        // When
-        String bytes = HexFormat.of().formatHex(MetadataCodec.encode(record));
+        String bytes = "000a" + "00" + "0102030405060708090a0b0c0d0e0f10" + "00000001" + "00000002" + "00000007"
+                + "0000000100000001" + "00000005" + "0000000100000003" + "00";
 
-        // Then
-        assertThat(bytes)
-                .isEqualTo("000a" + "00" + "0102030405060708090a0b0c0d0e0f10" + "00000001" + "00000002" + "00000007"
-                        + "0000000100000001" + "00000005" + "0000000100000003" + "00");
+        assertThat(MetadataCodec.decode(ByteBuffer.wrap(HexFormat.of().parseHex(bytes))))
+                .isEqualTo(record);
     }
 
     @Test
@@ -220,9 +214,9 @@ class MetadataCodecTest {
 
         // Then
         assertThat(bytes)
-                .isEqualTo("000a" + "00" + "0102030405060708090a0b0c0d0e0f10" + "00000001" + "00000003" + "00000040"
+                .isEqualTo("000a" + "01" + "0102030405060708090a0b0c0d0e0f10" + "00000001" + "00000003" + "00000040"
                         + "0000000100000001" + "00000002" + "0000000100000005" + "01" + "0000000100000001"
-                        + "0000000100000002");
+                        + "0000000100000002" + "0000000100000001");
     }
 
     @Test

@@ -23,7 +23,7 @@ class NamedAppendTest {
         IdempotentProducer producer = new IdempotentProducer("p", 0);
         ProducerRecord record = new ProducerRecord(0, ProducerRecord.NOW, null, new byte[1], List.of());
         PartitionRecords records = new PartitionRecords(List.of(record, record), List.of(0, 1), producer, 1_000, 1);
-        return new NamedAppend(leader, producer, true, false, Runnable::run)
+        return new NamedAppend(leader, producer, true, Runnable::run)
                 .write(records, Acks.ALL, 1_000)
                 .toCompletableFuture()
                 .join();

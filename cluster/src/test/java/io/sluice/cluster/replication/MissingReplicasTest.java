@@ -44,7 +44,6 @@ class MissingReplicasTest {
         ClusterImage image = ClusterImage.EMPTY.with(
                 List.of(
                         new MetadataRecord.ClusterCreated("c", 1),
-                        new MetadataRecord.FeatureLevelSet(MetadataLevels.FEATURE, MetadataLevels.MISSING_REPLICAS),
                         new MetadataRecord.BrokerRegistered(
                                 2, "h2", 9092, null, 1, new UUID(0, 2), MetadataLevels.KNOWN),
                         topic(1, "orders", partitions),

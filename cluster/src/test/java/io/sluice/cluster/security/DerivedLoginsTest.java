@@ -6,7 +6,6 @@ import static io.sluice.cluster.security.TestSecurity.PEER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.security.acl.Access;
 import io.sluice.cluster.security.acl.Acl;
@@ -15,7 +14,6 @@ import io.sluice.cluster.security.acl.Resource;
 import io.sluice.cluster.security.acl.ResourceType;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,19 +34,15 @@ class DerivedLoginsTest {
     private final ClusterSecret secret = ClusterSecret.create(Secret::random);
 
     @BeforeEach
-    void reachTheLevel() {
+    void storeSecretAndUser() {
         node.replay(new MetadataRecord.ClusterSecretSet(secret));
-        setLevel(MetadataLevels.ENGINES);
+
         node.setPassword("ann", "secret");
     }
 
     @AfterEach
     void close() {
         node.close();
-    }
-
-    private void setLevel(short level) {
-        node.replay(new MetadataRecord.FeatureLevelSet(MetadataLevels.FEATURE, level));
     }
 
     private void createTopics(boolean internal) {
@@ -187,16 +181,6 @@ class DerivedLoginsTest {
         assertThat(List.of(logins.credentials(login), token(login), node.security.permanentKey("a")))
                 .isEqualTo(before);
         assertThat(node.security.permanentKey("b")).isNotEqualTo(node.security.permanentKey("a"));
-    }
-
-    @Test
-    void belowTheLevelTheMechanismIsUnknownAndNothingIsIssued() {
-        setLevel(MetadataLevels.LOGOUTS);
-
-        Optional<SaslExchange> exchange = node.security.exchange(DerivedLogins.MECHANISM, PEER);
-
-        assertThat(exchange).isEmpty();
-        assertThatThrownBy(() -> node.security.permanentKey("a")).hasMessageContaining("sluice cluster upgrade");
     }
 
     @Test

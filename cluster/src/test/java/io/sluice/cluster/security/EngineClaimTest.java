@@ -8,7 +8,6 @@ import io.sluice.actors.group.GroupAccess;
 import io.sluice.actors.group.GroupCoordinators;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.ClusterImage;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataRecord;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +18,7 @@ import org.junit.jupiter.api.Test;
 class EngineClaimTest {
     private static void claimSqlBeside(String topic) {
         ClusterImage image = ClusterImage.EMPTY.with(
-                List.of(
-                        new MetadataRecord.FeatureLevelSet(MetadataLevels.FEATURE, MetadataLevels.SQL),
-                        new MetadataRecord.TopicCreated(new UUID(1, 1), topic, false, List.of(), Map.of())),
-                1);
+                List.of(new MetadataRecord.TopicCreated(new UUID(1, 1), topic, false, List.of(), Map.of())), 1);
         Node node = stub(Node.class, Map.of("metadata", image, "groupAccess", GroupAccess.NONE));
         TestSecurity.result(new EngineClaim(node, EngineResources.SQL).claim());
     }

@@ -7,7 +7,6 @@ import static io.sluice.cluster.security.TestSecurity.PEER;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.security.acl.Access;
 import io.sluice.cluster.security.acl.Acl;
@@ -41,9 +40,8 @@ class QueryLoginsTest {
     private final DerivedLogins logins = node.security.derivedLogins();
 
     @BeforeEach
-    void reachTheLevel() {
+    void storeSecretAndUser() {
         node.replay(new MetadataRecord.ClusterSecretSet(ClusterSecret.create(Secret::random)));
-        node.replay(new MetadataRecord.FeatureLevelSet(MetadataLevels.FEATURE, MetadataLevels.SQL));
         node.setPassword("ann", "secret");
         Stream.of(Resource.topic("*"), Resource.group("*"), Resource.transactionalId("*"), Resource.CLUSTER)
                 .forEach(all -> node.replay(

@@ -138,8 +138,7 @@ public final class Logins implements Authenticator {
 
     private Optional<Session> forwarded(ForwardProofs expected, Endpoint endpoint, Exchange exchange, Session peer) {
         try {
-            return exchange.header(OtherNodes.HEADER)
-                    .flatMap(header -> expected.verify(header, exchange.request(), peer));
+            return exchange.header(OtherNodes.HEADER).map(header -> expected.verify(header, exchange.request(), peer));
         } catch (ProblemException invalid) {
             security.audit().refused(peer, endpoint.name(), invalid.problem().detail());
             throw invalid;

@@ -9,13 +9,13 @@ import akka.http.javadsl.model.headers.RawHeader;
 import io.sluice.cluster.metadata.ByteReader;
 import io.sluice.cluster.metadata.ByteWriter;
 import io.sluice.cluster.metadata.MetadataImage;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.security.Identity;
 import io.sluice.cluster.security.Security;
 import io.sluice.http.route.SignedText;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -104,14 +104,11 @@ final class SessionCookie {
                 .toList();
     }
 
-    /** Below the level, a logout may reach a node of an earlier release, which would leave the second cookie in the browser. */
     private List<String> names(HttpRequest request) {
         String common = proxies.isEncrypted(request) ? "__Host-sluice" : "sluice";
-        MetadataImage image = metadata.get();
-        return MetadataLevels.of(image) < MetadataLevels.LOGOUTS
-                ? List.of(common)
-                : List.of(
-                        common,
-                        common + "-" + Integer.toHexString(image.clusterId().hashCode()));
+        return List.of(
+                common,
+                common + "-"
+                        + Integer.toHexString(Objects.hashCode(metadata.get().clusterId())));
     }
 }

@@ -94,7 +94,7 @@ public final class Tickets {
     public Identity redeem(String text, Session peer) {
         return SignedText.read(text, (data, signature) -> security.verify(PURPOSE, data, signature))
                 .map(ByteReader::new)
-                .map(in -> new Ticket(in.uuid(), in.i64(), Identity.read(in).withSession(in)))
+                .map(in -> new Ticket(in.uuid(), in.i64(), Identity.read(in).withSession(in.i64())))
                 .filter(this::use)
                 .map(Ticket::identity)
                 .orElseThrow(() -> {

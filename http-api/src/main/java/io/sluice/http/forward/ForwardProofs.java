@@ -38,7 +38,7 @@ import java.util.regex.Pattern;
 public final class ForwardProofs {
     private static final String PURPOSE = "http forward";
     private static final String GRANT_PURPOSE = "http forward with grant";
-    private static final Pattern SYNTAX = Pattern.compile("(\\d{1,10})(?:\\.(.+))?");
+    private static final Pattern SYNTAX = Pattern.compile("(\\d{1,10})\\.(.+)");
 
     /** The numbers for one receiver. A restarted sender begins a new series. */
     private record Series(UUID id, AtomicLong last) {}
@@ -60,7 +60,7 @@ public final class ForwardProofs {
     }
 
     /**
-     * For requests that carry a grant. A receiver that does not find the grant, or whose release knows none, cannot verify
+     * For requests that carry a grant. A receiver that does not find the grant cannot verify
      * such a proof. So it never answers with all rights of the issuer.
      */
     public static ForwardProofs ofGrants(int self, Supplier<LinkKeys> keys) {
@@ -76,12 +76,7 @@ public final class ForwardProofs {
         return keys.get()
                 .toward(broker)
                 .map(key -> self + "."
-                        + SignedText.write(claims(broker, client), data -> key.sign(purpose, message(data, request))))
-                .or(() -> needsNoProof(broker) ? Optional.of(Integer.toString(self)) : Optional.empty());
-    }
-
-    private boolean needsNoProof(int broker) {
-        return purpose.equals(PURPOSE) && keys.get().predatesKeys(broker);
+                        + SignedText.write(claims(broker, client), data -> key.sign(purpose, message(data, request))));
     }
 
     private byte[] claims(int broker, Session client) {
@@ -98,23 +93,20 @@ public final class ForwardProofs {
     }
 
     /**
-     * The session that a forwarded request runs in. Empty for a node of a release without proofs, which is authenticated like any client.
+     * The session that a forwarded request runs in.
      *
      * @throws ProblemException if the proof is missing, wrong or used
      */
-    public Optional<Session> verify(String header, HttpRequest request, Session peer) {
+    public Session verify(String header, HttpRequest request, Session peer) {
         Matcher parts = SYNTAX.matcher(header);
         if (!parts.matches()) {
             throw invalid();
         }
         int sender = (int) Long.parseLong(parts.group(1));
         String proof = parts.group(2);
-        if (proof == null && needsNoProof(sender)) {
-            return Optional.empty();
-        }
+
         ByteReader in = keys.get()
                 .from(sender)
-                .filter(key -> proof != null)
                 .flatMap(key -> SignedText.read(
                         proof, (data, signature) -> key.verifies(purpose, message(data, request), signature)))
                 .map(ByteReader::new)
@@ -123,11 +115,11 @@ public final class ForwardProofs {
             throw invalid();
         }
         if (in.i8() == 0) {
-            return Optional.of(new Session(Principal.node(sender), peer.address(), peer.listener()));
+            return new Session(Principal.node(sender), peer.address(), peer.listener());
         }
         Identity client = Identity.read(in);
         InetAddress address = address(in.bytes());
-        return Optional.of(new Session(client.withSession(in), address, peer.listener()));
+        return new Session(client.withSession(in.i64()), address, peer.listener());
     }
 
     /** Path and query are signed in decoded form, because their escaping may change on the way. */

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 public record Reports(Node node, OtherNodes others, Executor blocking) {
     private static final long TIMEOUT_SECONDS = 5;
 
-    /** @param missing live nodes that have not answered, serve no HTTP, or are too old to know the route */
+    /** @param missing live nodes that have not answered or serve no HTTP */
     public record Collected<T>(List<T> parts, SortedSet<Integer> missing) {}
 
     /** Whether the request is that of another node for this node's part. */

@@ -63,7 +63,7 @@ public final class GrantTokens {
     private static Session issuer(ByteReader in) {
         try {
             InetAddress address = InetAddress.getByAddress(in.bytes());
-            return new Session(Identity.read(in).withSession(in), address, SecuritySettings.HTTP);
+            return new Session(Identity.read(in).withSession(in.i64()), address, SecuritySettings.HTTP);
         } catch (UnknownHostException e) {
             throw new IllegalStateException("a signed grant has an address of the wrong length", e);
         }

@@ -47,7 +47,7 @@ public record RevocationRoutes(Node node, Bodies bodies, InstantSource clock) im
         if (subject.isEmpty()) {
             throw JsonBody.bad("The subject must not be empty.");
         }
-        Subjects.requireLevel(node);
+
         String change = "revoked the subject " + Problem.quoted(subject) + " of " + Problem.quoted(issuer.toString());
         return node.controller()
                 .revoke(

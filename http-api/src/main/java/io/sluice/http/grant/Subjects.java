@@ -4,7 +4,6 @@ package io.sluice.http.grant;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.cluster.Node;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.security.Principal;
 import io.sluice.cluster.security.Revocations;
@@ -54,19 +53,10 @@ public final class Subjects {
     /**
      * The stamp of a new grant, which places it after the revocations that any node has confirmed. Without a controller it
      * may be too old. That can end a grant early, but never keeps one valid.
-     *
-     * @throws io.sluice.http.route.ProblemException below the metadata level for grants
      */
     public CompletionStage<Long> stamp() {
-        requireLevel(node);
-        return catchUp().thenApply(done -> revocations().stamp());
-    }
 
-    static void requireLevel(Node node) {
-        if (MetadataLevels.of(node.metadata()) < MetadataLevels.GRANTS) {
-            throw Problem.of(ProblemKind.NO_SECURITY, MetadataLevels.required("Grants", MetadataLevels.GRANTS))
-                    .asException();
-        }
+        return catchUp().thenApply(done -> revocations().stamp());
     }
 
     /** All calls during one request to the controller share the next one, so that grants can't fill its queue. */

@@ -34,7 +34,7 @@ record NodeReport(int node, Map<UUID, Topic> topics, List<Group> groups, boolean
         }
     }
 
-    /** @param writes the repartition topics and changelogs of a streams group; null from an older node */
+    /** @param writes the repartition topics and changelogs of a streams group */
     record Group(
             String name, String type, String state, int members, Map<String, Reading> topics, List<String> writes) {}
 

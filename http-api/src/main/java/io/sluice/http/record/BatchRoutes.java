@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.record;
 
-import akka.http.javadsl.model.ContentType;
-import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpMethods;
 import akka.http.javadsl.model.HttpResponse;
 import akka.util.ByteString;
@@ -35,12 +33,10 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /**
- * {@code POST /v1/topics/{topic}/partitions/{partition}/batches}: record batches as the log keeps them, for one partition, whose leader must be here. This
- * is also how nodes of older releases forward records; they are checked as those of any client are.
+ * {@code POST /v1/topics/{topic}/partitions/{partition}/batches}: record batches as the log keeps them, for one partition, whose leader must be here.
  */
 public final class BatchRoutes implements Routes {
-    static final String TYPE = "application/vnd.sluice.batches";
-    static final ContentType BATCHES = ContentTypes.parse(TYPE);
+    private static final String TYPE = "application/vnd.sluice.batches";
 
     private static final long TIMEOUT_MS = 30_000;
     private static final long TIMEOUT_MAX_MS = 300_000;

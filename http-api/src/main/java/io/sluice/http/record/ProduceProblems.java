@@ -8,7 +8,6 @@ import io.sluice.cluster.produce.UnknownPartitionException;
 import io.sluice.http.route.ErrorProblems;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
-import io.sluice.log.ErrorCode;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -65,11 +64,8 @@ public final class ProduceProblems {
     }
 
     public static ProblemKind kind(ProduceException failure) {
-        if (failure instanceof UnknownPartitionException) {
-            return ProblemKind.UNKNOWN_PARTITION;
-        }
-        return failure.error() == ErrorCode.UNSUPPORTED_VERSION
-                ? ProblemKind.NO_TRANSACTIONS
+        return failure instanceof UnknownPartitionException
+                ? ProblemKind.UNKNOWN_PARTITION
                 : ErrorProblems.kind(failure.error());
     }
 }

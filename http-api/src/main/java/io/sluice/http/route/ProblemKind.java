@@ -45,7 +45,6 @@ public enum ProblemKind {
     OVER_QUOTA("over-quota", 429, "Quota exceeded"),
     SQL_LIMIT("sql-limit", 429, "A limit of SQL is reached"),
     INTERNAL("internal", 500, "Internal error"),
-    NO_TRANSACTIONS("no-transactions", 501, "Transactions are not available"),
     NO_SECURITY("no-security", 501, "Users, ACLs or quotas are not available"),
     NO_ENGINE("no-engine", 501, "The engine can't run on this node"),
     ENGINE_DOWN("engine-down", 503, "The engine is not running"),

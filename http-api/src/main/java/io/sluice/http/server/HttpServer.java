@@ -27,7 +27,6 @@ import io.sluice.http.auth.Tickets;
 import io.sluice.http.forward.OtherNodes;
 import io.sluice.http.grant.Subjects;
 import io.sluice.http.overview.OverviewRoutes;
-import io.sluice.http.record.OlderLeaders;
 import io.sluice.http.record.Waits;
 import io.sluice.http.route.Bodies;
 import io.sluice.http.route.Endpoint;
@@ -117,7 +116,6 @@ public final class HttpServer implements Protocol.Server {
      * @throws IllegalStateException if the node stops meanwhile
      */
     public static HttpServer start(SluiceNode node, HttpOptions options) throws IOException {
-        node.reachOlderLeaders(new OlderLeaders(new OtherNodes(node, node.actorSystem(), options.meters())));
         return start(node, node.actorSystem(), node::health, options);
     }
 

@@ -14,8 +14,6 @@ import java.util.SortedMap;
  *   orders:0=13,1=7;9Fy0n1dIQYmUzQ2Yt3uWVg:2=0
  * </pre>
  *
- * <p><b>Design note:</b> to whoever knows positions only, a node of an earlier version, this is one of a topic that nobody has asked for.
- *
  * @param positions of one topic
  * @param sent records that count for the limit
  */

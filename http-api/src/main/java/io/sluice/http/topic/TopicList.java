@@ -80,11 +80,9 @@ final class TopicList {
                             || topic.name().toLowerCase(Locale.ROOT).contains(search));
         }
 
-        /** For the other nodes: the same page of theirs. Older nodes know neither search nor names, only one topic. */
+        /** For the other nodes: the same page of theirs.  */
         String path(List<TopicInfo> page) {
-            if (page.size() == 1) {
-                return "/v1/topics/" + page.get(0).name();
-            }
+
             String path = "/v1/topics?details=true&internal=" + internal + "&limit=" + limit;
             return names.isEmpty()
                     ? path + parameter("search", search) + parameter("after", after)

@@ -21,7 +21,6 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ForwardProofsTest {
-    private static final int OLD = 9;
     private static final HttpRequest REQUEST = HttpRequest.GET("/v1/topics/a?limit=1");
     private static final Session PEER = Session.anonymous(InetAddress.getLoopbackAddress(), "http");
 
@@ -42,11 +41,6 @@ class ForwardProofsTest {
             @Override
             public Optional<LinkKey> from(int broker) {
                 return key(broker, self);
-            }
-
-            @Override
-            public boolean predatesKeys(int broker) {
-                return broker == OLD;
             }
         };
     }
@@ -69,8 +63,7 @@ class ForwardProofsTest {
 
         assertRefused(two, proof, REQUEST);
         assertThat(ForwardProofs.ofGrants(2, () -> keys(2)).verify(proof, REQUEST, PEER))
-                .contains(PEER);
-        assertThat(sender.sign(OLD, REQUEST, PEER)).isEmpty();
+                .isEqualTo(PEER);
     }
 
     @Test
@@ -81,12 +74,12 @@ class ForwardProofsTest {
                 "http");
         String proof = one.sign(2, REQUEST, ann).orElseThrow();
 
-        assertThat(two.verify(proof, REQUEST, PEER)).contains(ann);
+        assertThat(two.verify(proof, REQUEST, PEER)).isEqualTo(ann);
 
         assertRefused(two, proof, REQUEST);
         assertThat(two.verify(node(1).sign(2, REQUEST, ann).orElseThrow(), REQUEST, PEER))
                 .as("after a restart of the sender")
-                .contains(ann);
+                .isEqualTo(ann);
     }
 
     @Test
@@ -98,14 +91,12 @@ class ForwardProofsTest {
         assertRefused(two, proof, HttpRequest.GET("/v1/topics/a?limit=2"));
         assertRefused(two, "3" + proof.substring(1), REQUEST);
         assertRefused(node(3), proof, REQUEST);
-        assertThat(two.verify(proof, REQUEST, PEER)).map(Session::principal).contains(Principal.node(1));
+        assertThat(two.verify(proof, REQUEST, PEER).principal()).isEqualTo(Principal.node(1));
     }
 
     @Test
-    void onlyANodeOfAnOlderReleaseNeedsNoProofAndItGetsNoRights() {
-        assertThat(one.sign(OLD, REQUEST, null)).contains("1");
+    void aHeaderWithoutAProofIsRefused() {
         assertThat(one.sign(4, REQUEST, null)).isEmpty();
-        assertThat(two.verify("9", REQUEST, PEER)).isEmpty();
         List.of("1", "4", "", "1.", "1.!", "9.AAAA", "9999999999")
                 .forEach(header -> assertRefused(two, header, REQUEST));
     }

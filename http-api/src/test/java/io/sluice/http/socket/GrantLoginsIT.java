@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.security.Principal;
 import io.sluice.cluster.security.acl.Acl;
 import io.sluice.cluster.security.acl.Operation;
@@ -16,7 +15,6 @@ import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.socket.frame.FrameFormat;
 import io.sluice.http.testing.SecureWeb;
 import io.sluice.http.testing.Web;
-import io.sluice.testing.node.Nodes;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -238,20 +236,5 @@ class GrantLoginsIT {
 
     private static HttpResponse<String> listTopics(Web web, String grant) throws Exception {
         return web.send(web.request("/v1/topics").header("Authorization", "Bearer " + grant));
-    }
-
-    @Test
-    void belowItsMetadataLevelNoGrantIsIssuedOrRevoked(@TempDir Path data) throws Exception {
-        try (Web older = Web.start(Nodes.options(data, Map.of()).withLevels(new MetadataLevels(1, 11)))) {
-            await().until(older.node::isReady);
-
-            var issued = older.send("POST", "/v1/grants", BODY.replace('\'', '"'));
-            var revoked = older.send("POST", "/v1/grants/revocations", "{\"subject\":\"ann\"}");
-
-            for (HttpResponse<String> answer : List.of(issued, revoked)) {
-                assertThat(problem(answer, 501, "no-security").get("detail").asText())
-                        .contains("metadata level 12", "sluice cluster upgrade");
-            }
-        }
     }
 }

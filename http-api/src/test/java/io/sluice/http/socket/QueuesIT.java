@@ -337,23 +337,6 @@ class QueuesIT {
     }
 
     @Test
-    void sluiceJsReportsANodeThatDoesNotKnowDelays() throws Exception {
-        NODE.queue("js-older", 2);
-
-        List<String> output = NODE.script("root", """
-    class Older extends WebSocket { send(text) { super.send(text.replace('"delay"', '"unknown"')); } }
-    const options = { group: 'js-older', topic: 'js-older', credentials, window: { records: 2 } };
-    const jobs = queue(url, { ...options, WebSocket: Older });
-    const first = (await jobs.next()).value, second = (await jobs.next()).value;
-    const results = await Promise.allSettled([first.accept(), second.release({ delay: 5 })]);
-    results.forEach((result) => console.log(result.reason?.code ?? 'confirmed'));
-    jobs.close();
-    """);
-
-        assertThat(output).containsExactly("confirmed", "ACK_REFUSED");
-    }
-
-    @Test
     void aStreamHoldsNoMoreThanItsWindow() throws Exception {
         NODE.queue("streamed", 0);
         NODE.post("/v1/topics/streamed/records", "[{'value':'[1,\\n2]'}]");

@@ -5,7 +5,6 @@ import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
-import io.sluice.cluster.metadata.TransactionVersion;
 import io.sluice.kafka.api.AdvertisedAddress;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.CoordinatorTopic;
@@ -54,9 +53,7 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
                     "This broker coordinates consumer groups (key type 0) and transactions (1), not key type "
                             + request.keyType());
         }
-        if (request.keyType() == TRANSACTION && !TransactionVersion.isAvailable(node.metadata())) {
-            return refuse(context, request, TransactionVersion.UNAVAILABLE);
-        }
+
         CoordinatorTopic kind = request.keyType() == GROUP ? groups : transactions;
         return kind.get().thenCompose(topic -> leadersKnown(kind, keys(context, request), topic)
                 .thenCompose(known -> anyLacksListener(context, kind, keys(context, request), topic)

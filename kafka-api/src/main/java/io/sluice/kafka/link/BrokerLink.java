@@ -322,7 +322,7 @@ public final class BrokerLink<A> implements ResponseFrames.Owner {
         }
         LinkKeys keys = context.peers().keys();
         hello = keys.toward(broker).map(key -> new HelloSender(head(0), key)).orElse(null);
-        if (hello == null && !keys.predatesKeys(broker)) {
+        if (hello == null) {
             failed("its link key has not arrived");
             return;
         }
@@ -371,9 +371,7 @@ public final class BrokerLink<A> implements ResponseFrames.Owner {
         }
         long periodMs = Math.max(1, context.limits().socketTimeoutMs() / 10);
         silenceCheck = loop.scheduleAtFixedRate(this::checkSilence, periodMs, periodMs, TimeUnit.MILLISECONDS);
-        if (hello != null) {
-            write(hello);
-        }
+        write(hello);
         goOn();
     }
 

@@ -42,21 +42,9 @@ public interface LinkHandler extends FrameHandler {
         reply.close(reason);
     }
 
-    /** Like {@link #refuse}. A release without link keys may read without a proof, but it never changes anything. */
-    static boolean refuseChange(
-            RequestContext context, LinkRequest request, Node node, Reply reply, LinkMetrics metrics) {
-        if (HelloReceiver.of(context).hasProven(request.from())) {
-            return refuse(context, request, node, reply, metrics);
-        }
-        metrics.refused().increment();
-        closeUnproven(context, request, node, reply);
-        return true;
-    }
-
     /** Refuses a request that is not from a proven node, or not for this node. Returns false if the request is to be served. */
     static boolean refuse(RequestContext context, LinkRequest request, Node node, Reply reply, LinkMetrics metrics) {
-        if (!HelloReceiver.of(context).hasProven(request.from())
-                && !node.linkKeys().predatesKeys(request.from())) {
+        if (!HelloReceiver.of(context).hasProven(request.from())) {
             metrics.refused().increment();
             closeUnproven(context, request, node, reply);
             return true;

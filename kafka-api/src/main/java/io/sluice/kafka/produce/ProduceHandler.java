@@ -77,7 +77,7 @@ public final class ProduceHandler implements FrameHandler {
         ProduceRequest request = ProduceDecoder.decode(frame, context.apiVersion());
         ProduceCall call = new ProduceCall(this, context, frame, reply, request.acks() == 0);
         MetadataImage image = node.metadata();
-        TransactionalProduce transaction = TransactionalProduce.of(request, context.apiVersion(), image);
+        TransactionalProduce transaction = TransactionalProduce.of(request, context.apiVersion());
         boolean transactionDenied = isTransactionDenied(context.access(), request);
         for (ProduceRequest.Topic topic : request.topics()) {
             ProduceCall.Topic answer = new ProduceCall.Topic(

@@ -3,8 +3,6 @@ package io.sluice.kafka.produce;
 
 import io.sluice.actors.partition.Enrolment;
 import io.sluice.actors.partition.PartitionHandle;
-import io.sluice.cluster.metadata.MetadataImage;
-import io.sluice.cluster.metadata.TransactionVersion;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.batch.Batch;
@@ -18,30 +16,23 @@ final class TransactionalProduce {
 
     private final ProduceRequest request;
     private final short version;
-    private final boolean available;
 
     /** Of the first batch; all others must have the same. */
     private long producerId = BatchHeader.NO_PRODUCER_ID;
 
-    private TransactionalProduce(ProduceRequest request, short version, boolean available) {
+    private TransactionalProduce(ProduceRequest request, short version) {
         this.request = request;
         this.version = version;
-        this.available = available;
     }
 
     /** Returns null if the request has no transactional id. */
-    static TransactionalProduce of(ProduceRequest request, short version, MetadataImage image) {
-        return request.transactionalId() == null
-                ? null
-                : new TransactionalProduce(request, version, TransactionVersion.isAvailable(image));
+    static TransactionalProduce of(ProduceRequest request, short version) {
+        return request.transactionalId() == null ? null : new TransactionalProduce(request, version);
     }
 
     void append(PartitionHandle leader, ByteBuffer records, PartitionProduce answer) {
         Batch batch = new Batch(records, records.position());
-        if (!available) {
-            // Retriable, because this node may be the last to learn that the level was raised.
-            answer.refuse(ErrorCode.NOT_ENOUGH_REPLICAS, TransactionVersion.UNAVAILABLE);
-        } else if (producerId != BatchHeader.NO_PRODUCER_ID && producerId != batch.producerId()) {
+        if (producerId != BatchHeader.NO_PRODUCER_ID && producerId != batch.producerId()) {
             answer.refuse(ErrorCode.INVALID_PRODUCER_ID_MAPPING, "the request has more than one producer id");
         } else {
             producerId = batch.producerId();

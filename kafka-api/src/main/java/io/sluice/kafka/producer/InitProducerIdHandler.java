@@ -3,7 +3,6 @@ package io.sluice.kafka.producer;
 
 import io.sluice.actors.transaction.TransactionRequest;
 import io.sluice.cluster.Node;
-import io.sluice.cluster.metadata.TransactionVersion;
 import io.sluice.cluster.transaction.ProducerIds;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.HandlerServices;
@@ -56,9 +55,7 @@ final class InitProducerIdHandler implements ApiHandler<InitProducerIdRequestDat
 
     private CompletionStage<InitProducerIdResponseData> initTransactions(
             RequestContext context, InitProducerIdRequestData request) {
-        if (!TransactionVersion.isAvailable(node.metadata())) {
-            return CompletableFuture.completedFuture(refused(ErrorCode.UNSUPPORTED_VERSION));
-        }
+
         return coordinators
                 .ask(new TransactionRequest.Init(
                         request.transactionalId(),

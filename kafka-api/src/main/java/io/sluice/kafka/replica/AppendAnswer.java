@@ -25,7 +25,7 @@ import java.util.Objects;
  *  an append: int8 kind (0 written, 1 duplicate) | int64 base offset | int64 last offset | int64 log append time ms | int64 log start offset
  *  a lookup:  int8 kind = 2 | int32 last sequence | int8 exact | int32 count | { int32 records | int64 base offset } ...
  *  an error:  string message
- *  invalid records, from metadata level 14, after the error 0:
+ *  invalid records,  after the error 0:
  *             int8 kind = 3 | int16 error | string message | int32 count | { int32 index | string message } ...
  *  int32 length of the records = 0
  * </pre>
@@ -56,14 +56,13 @@ record AppendAnswer(long number, AppendResult result, ProducerLookup.Result foun
         return new AppendAnswer(-1, new AppendResult.Rejected(error, message));
     }
 
-    /** @param namesRecords whether all nodes can read which records were refused */
-    static AppendAnswer of(long number, AppendResult result, boolean namesRecords) {
+    static AppendAnswer of(long number, AppendResult result) {
         if (!(result instanceof AppendResult.Rejected rejected)) {
             return new AppendAnswer(number, result);
         }
         List<RecordError> all = rejected.recordErrors();
         List<RecordError> named = new ArrayList<>();
-        for (int i = 0; namesRecords && i < Math.min(all.size(), RECORD_ERRORS_MAX); i++) {
+        for (int i = 0; i < Math.min(all.size(), RECORD_ERRORS_MAX); i++) {
             named.add(new RecordError(
                     all.get(i).index(), i < RECORD_MESSAGES_MAX ? cut(all.get(i).message()) : ""));
         }

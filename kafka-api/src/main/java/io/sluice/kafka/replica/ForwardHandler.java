@@ -64,7 +64,7 @@ public final class ForwardHandler implements LinkHandler {
     public void handle(RequestContext context, ByteBuf frame, Reply reply) {
         WireReader in = new WireReader(frame);
         LinkRequest link = LinkRequest.read(in);
-        if (!LinkHandler.refuseChange(context, link, node, reply, metrics)) {
+        if (!LinkHandler.refuse(context, link, node, reply, metrics)) {
             context.connection()
                     .states()
                     .of(this, () -> open.apply(context.eventLoop()))

@@ -25,8 +25,6 @@ import java.util.List;
  *
  * <p>With an error, {@code found} and the end of what may be read can name damaged offsets.
  *
- * <p>A node that supports only metadata level 2 never receives the list, because there are no transactions at that level.
- *
  * @param slice the records
  */
 record LogReadPart(long number, Answer answer, LogSlice slice) implements LinkAnswer {

@@ -4,7 +4,6 @@ package io.sluice.kafka.replica;
 import io.netty.channel.EventLoop;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.Node;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.produce.ProducerLookup;
 import io.sluice.cluster.produce.RemoteAppends.Append;
 import io.sluice.kafka.api.Reply;
@@ -57,9 +56,8 @@ final class ServedAppends implements ForwardHandler.Served, ServedLink.Answers {
         }
         if (entry.call() instanceof Append append) {
             metrics.bytes().increment(append.batches().remaining());
-            boolean namesRecords = MetadataLevels.of(node.metadata()) >= MetadataLevels.MQTT;
-            append.to(leader)
-                    .thenAccept(result -> link.run(() -> ready.add(AppendAnswer.of(number, result, namesRecords))));
+
+            append.to(leader).thenAccept(result -> link.run(() -> ready.add(AppendAnswer.of(number, result))));
         } else {
             node.producer()
                     .lookUp(leader, (ProducerLookup) entry.call())

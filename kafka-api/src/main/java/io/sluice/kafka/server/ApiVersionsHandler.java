@@ -96,7 +96,7 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, Api
         MetadataLevels known = node.levels();
         response.supportedFeatures().add(supported(MetadataLevels.FEATURE, known.min(), known.max()));
         for (ClusterFeature feature : ClusterFeature.values()) {
-            if (known.max() >= feature.firstLevel() && apiVersion >= RANGES_FROM_ZERO_VERSION) {
+            if (apiVersion >= RANGES_FROM_ZERO_VERSION) {
                 response.supportedFeatures().add(supported(feature.feature(), (short) 0, feature.max()));
             }
         }

@@ -5,7 +5,6 @@ import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.partition.TopicPartition;
 import io.sluice.actors.partition.TransactionMarker;
 import io.sluice.cluster.Node;
-import io.sluice.cluster.metadata.TransactionVersion;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.PartAnswers;
@@ -65,9 +64,7 @@ final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequestD
 
     private void write(WritableTxnMarker asked, String topic, int index, Consumer<ErrorCode> reply) {
         NamedPartition named = NamedPartition.resolve(node.metadata(), topic, index);
-        if (!TransactionVersion.isAvailable(node.metadata())) {
-            reply.accept(ErrorCode.UNSUPPORTED_VERSION);
-        } else if (asked.producerId() < 0 || asked.producerEpoch() < 0) {
+        if (asked.producerId() < 0 || asked.producerEpoch() < 0) {
             reply.accept(ErrorCode.INVALID_REQUEST);
         } else if (!named.isUsable()) {
             reply.accept(named.error());

@@ -74,8 +74,8 @@ class DisabledProtocolsTest {
 
     @ParameterizedTest
     @MethodSource("streamsRequests")
-    void theStreamsProtocolIsOffUntilTheClusterIsUpgraded(ApiMessage request) throws IOException {
-        assertThat(answer(Map.of(), request)).contains("errorCode=35", "metadata level 13");
+    void theStreamsProtocolIsOffWithoutItsFeature(ApiMessage request) throws IOException {
+        assertThat(answer(Map.of(), request)).contains("errorCode=35", "streams.version is disabled");
     }
 
     @ParameterizedTest

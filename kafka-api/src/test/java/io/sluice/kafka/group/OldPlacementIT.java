@@ -4,15 +4,12 @@ package io.sluice.kafka.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.actors.group.GroupPlacement;
-import io.sluice.cluster.metadata.MetadataLevels;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import org.apache.kafka.clients.admin.FeatureUpdate;
-import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,11 +26,6 @@ class OldPlacementIT {
         unzip(data);
 
         try (GroupBroker broker = new GroupBroker(data, Map.of())) {
-            var raise = new FeatureUpdate(MetadataLevels.GROUP_PROTOCOLS, FeatureUpdate.UpgradeType.UPGRADE);
-            broker.admin
-                    .updateFeatures(Map.of(MetadataLevels.FEATURE, raise), new UpdateFeaturesOptions())
-                    .all()
-                    .get();
 
             assertThat(broker.admin
                             .listConsumerGroupOffsets("my-group")

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.kafka.testing.Batches;
 import io.sluice.kafka.testing.Broker;
 import io.sluice.kafka.testing.FakePartition;
@@ -128,14 +127,11 @@ class ProduceTest {
     }
 
     @Test
-    void transactionalBatchesNeedAnIdAndTheMetadataLevel() throws Exception {
+    void transactionalBatchesNeedAnId() throws Exception {
         MemoryRecords transactional = MemoryRecords.withTransactionalRecords(
                 Compression.NONE, 1L, (short) 0, 0, new SimpleRecord(new byte[3]));
         assertRefused(
                 request(NEWEST_BY_NAME, (short) -1, transactional), ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
-        assertRefused(
-                request(NEWEST_BY_NAME, (short) -1, transactional).setTransactionalId("t"),
-                ErrorCode.NOT_ENOUGH_REPLICAS);
     }
 
     @Test
@@ -308,7 +304,6 @@ class ProduceTest {
     @Test
     void aTransactionalRequestHasOneProducer() throws Exception {
         short version = 9;
-        broker.node.image.features.put(MetadataLevels.FEATURE, MetadataLevels.TRANSACTIONS);
         broker.topic("payments", 2);
         var topic = new TopicProduceData().setName("payments");
         for (int i = 0; i < 2; i++) {

@@ -108,12 +108,6 @@ class ProducerIdsTest {
     }
 
     @Test
-    void transactionsAreRefusedBelowTheirMetadataLevel() throws Exception {
-        InitProducerIdRequestData transactional = idempotent().setTransactionalId("t");
-        assertThat(init(transactional, (short) 4).errorCode()).isEqualTo(ErrorCode.UNSUPPORTED_VERSION.code());
-    }
-
-    @Test
     void producersOfAPartitionAreDescribed() throws Exception {
         // Given
         FakePartition followed = broker.topic("orders", 2).get(1);

@@ -29,7 +29,7 @@ class AppendAnswerTest {
 
     @Test
     void aRefusalNamesItsFirstInvalidRecords() {
-        ByteBuf bytes = written(AppendAnswer.of(7, REFUSAL, true));
+        ByteBuf bytes = written(AppendAnswer.of(7, REFUSAL));
 
         Rejected read = (Rejected) AppendAnswer.read(new WireReader(bytes)).result();
 
@@ -39,14 +39,5 @@ class AppendAnswerTest {
                 .startsWith(new RecordError(0, "é0"), new RecordError(2, "é1"))
                 .endsWith(new RecordError(1_998, ""));
         assertThat(bytes.isReadable()).isFalse();
-    }
-
-    @Test
-    void anOlderNodeGetsTheLayoutThatItKnows() {
-        ByteBuf bytes = written(AppendAnswer.of(7, REFUSAL, false));
-
-        assertThat(bytes.getShort(Long.BYTES)).isEqualTo(ErrorCode.INVALID_RECORD.code());
-        assertThat(AppendAnswer.read(new WireReader(bytes)).result())
-                .isEqualTo(new Rejected(ErrorCode.INVALID_RECORD, "invalid"));
     }
 }

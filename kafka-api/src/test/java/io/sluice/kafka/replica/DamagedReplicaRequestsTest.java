@@ -123,7 +123,7 @@ class DamagedReplicaRequestsTest {
                 Broker broker = new Broker()) {
             // Given
             broker.node.replicas = replicas;
-            broker.node.linkKeys = FakeKeys.OLDER;
+            broker.node.linkKeys = FakeKeys.SHARED;
             List<ReplicaKey> keys = List.of(replicas.partition(0), replicas.partition(1));
             replicas.append(keys.get(0), Batches.of("a"));
             String cluster = broker.node.metadata().clusterId();
@@ -135,6 +135,7 @@ class DamagedReplicaRequestsTest {
                 for (int i = 0; i < 3_000; i++) {
                     byte[] bytes = damaged(bytes(request(cluster, keys, random)), random);
                     try (RawClient client = broker.client()) {
+                        FakeKeys.prove(client, new LinkRequest(cluster, 2, FakeNode.ID, 0, 1 << 20));
                         client.socket().setSoTimeout(300);
                         client.sendBytes(ByteBuffer.wrap(bytes));
                         client.sendBytes(RawClient.frame(new ApiVersionsRequestData(), (short) 0, 7, null));

@@ -51,7 +51,7 @@ class HelloIT {
 
     @Test
     void aProvenNodeIsServed() throws Exception {
-        prove();
+        FakeKeys.prove(client, FROM_TWO);
 
         send(fetch(FROM_TWO));
 
@@ -75,8 +75,7 @@ class HelloIT {
     }
 
     @Test
-    void notEvenANodeWithoutLinkKeysAppendsWithoutHello() throws Exception {
-        broker.node.linkKeys = FakeKeys.OLDER;
+    void anAppendWithoutHelloIsRefused() throws Exception {
 
         send(new AppendRequest(FROM_TWO, List.of()));
 
@@ -84,8 +83,7 @@ class HelloIT {
     }
 
     @Test
-    void notEvenANodeWithoutLinkKeysCallsWithoutHello() throws Exception {
-        broker.node.linkKeys = FakeKeys.OLDER;
+    void aCallWithoutHelloIsRefused() throws Exception {
 
         send(new CallRequest(FROM_TWO, List.of(new CallRequest.Entry(1, "marker", new byte[0]))));
 
@@ -95,7 +93,7 @@ class HelloIT {
 
     @Test
     void halfAHelloProvesNothing() throws Exception {
-        exchange(new HelloSender(FROM_TWO, FakeKeys.KEY));
+        FakeKeys.exchange(client, new HelloSender(FROM_TWO, FakeKeys.KEY));
 
         send(fetch(FROM_TWO));
 
@@ -105,7 +103,7 @@ class HelloIT {
     @Test
     void aWrongKeyIsRefused() throws Exception {
         HelloSender hello = new HelloSender(FROM_TWO, new LinkKey(Hello.nonce()));
-        exchange(hello);
+        FakeKeys.exchange(client, hello);
 
         send(hello);
 
@@ -114,7 +112,7 @@ class HelloIT {
 
     @Test
     void aNodeCannotFetchInTheNameOfAnother() throws Exception {
-        prove();
+        FakeKeys.prove(client, FROM_TWO);
 
         send(fetch(from(3)));
 
@@ -147,36 +145,12 @@ class HelloIT {
     }
 
     @Test
-    void olderNodesCannotShareAConnection() throws Exception {
-        broker.node.linkKeys = FakeKeys.OLDER;
-        send(fetch(FROM_TWO));
-        client.receiveBytes();
-
-        send(fetch(from(3)));
-
-        assertThat(client.isClosedByBroker()).isTrue();
-        assertThat(fetches).hasValue(1);
-    }
-
-    @Test
     void aServerThatEchoesTheProofIsNotTrusted() {
         HelloSender hello = new HelloSender(FROM_TWO, FakeKeys.KEY);
         hello.answered(Hello.nonce());
         byte[] proof = Hello.readToken(bytes(hello).skipBytes(FROM_TWO.sizeInBytes()));
 
         assertThatThrownBy(() -> hello.answered(proof)).hasMessageContaining("could not prove");
-    }
-
-    private void prove() throws IOException {
-        HelloSender hello = new HelloSender(FROM_TWO, FakeKeys.KEY);
-        assertThat(exchange(hello)).isFalse();
-        assertThat(exchange(hello)).isTrue();
-    }
-
-    private boolean exchange(HelloSender hello) throws IOException {
-        send(hello);
-        return hello.answered(
-                Hello.readToken(Unpooled.wrappedBuffer(client.receiveBytes()).skipBytes(Integer.BYTES + Short.BYTES)));
     }
 
     private void assertRefused() throws IOException {

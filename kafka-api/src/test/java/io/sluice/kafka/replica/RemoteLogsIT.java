@@ -53,7 +53,6 @@ class RemoteLogsIT {
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private volatile InetSocketAddress address;
     private volatile String clusterId;
-    private volatile LinkKeys linkKeys = FakeKeys.SHARED;
     private Broker broker;
     private List<FakePartition> partitions;
     private ReplicaFetcher fetcher;
@@ -103,7 +102,7 @@ class RemoteLogsIT {
 
                     @Override
                     public LinkKeys keys() {
-                        return linkKeys;
+                        return FakeKeys.SHARED;
                     }
                 },
                 null,
@@ -417,14 +416,13 @@ class RemoteLogsIT {
         // Given
         byte[][] responses = {
             "HTTP/1.1 400 Bad Request\r\n".getBytes(StandardCharsets.US_ASCII),
-            {0, 0, 0, 10, 0, 0, 0, 9, 0, 0, 0, 0, 0, 0},
+            {0, 0, 0, 10, 0, 0, 0, 99, 0, 0, 0, 0, 0, 0},
             {0, 0, 0, 10, 0, 0, 0, 1, 0, 0, 127, 127, 127, 127},
             {0, 0, 0, 12, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 7, 7},
             {0, 0, 0, 6, 0, 0, 0, 1, 0, 0}
         };
         partitions.get(0).appendNow(Batches.of("a"));
-        linkKeys = FakeKeys.OLDER;
-        broker.node.linkKeys = linkKeys;
+
         InetSocketAddress right = address;
         try (ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             address = new InetSocketAddress(InetAddress.getLoopbackAddress(), server.getLocalPort());
@@ -434,9 +432,7 @@ class RemoteLogsIT {
                 CompletableFuture<Answer> asked = ask(new Read(key(0), Bound.HIGH_WATERMARK, 0, ALL));
                 try (Socket socket = server.accept()) {
                     socket.setSoTimeout(90_000);
-                    assertThat(socket.getInputStream().read()).isGreaterThanOrEqualTo(0);
-                    socket.getOutputStream().write(response);
-                    socket.getOutputStream().flush();
+                    FakeKeys.answer(socket, right, response);
                     assertThat(answer(asked).error()).isEqualTo(ErrorCode.BROKER_NOT_AVAILABLE);
                 }
             }

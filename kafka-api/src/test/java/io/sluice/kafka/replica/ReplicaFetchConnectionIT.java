@@ -112,20 +112,21 @@ class ReplicaFetchConnectionIT extends ReplicaFetchFixture {
 
     @Test
     void aBrokerThatSaysNothingIsGivenUp() throws Exception {
-        // Given a port that takes connections and never answers
-        linkKeys = FakeKeys.OLDER;
-        broker.node.linkKeys = linkKeys;
+        // Given a port that takes connections and answers no fetch
+        InetSocketAddress right = address;
+
         try (ServerSocket silent = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             address = new InetSocketAddress(InetAddress.getLoopbackAddress(), silent.getLocalPort());
             ReplicaKey key = replicas.partition(0);
-            fetcher(new ReplicaFetchLimits(1 << 20, 1 << 20, 300, 1 << 20, 1 << 20));
+            fetcher(new ReplicaFetchLimits(1 << 20, 1 << 20, 3_000, 1 << 20, 1 << 20));
 
             // When
             follower.fetch(key, LEADER, 0);
-            try (Socket first = silent.accept();
-                    Socket second = silent.accept()) {
+            try (Socket first = silent.accept()) {
+                FakeKeys.accept(first, right);
+                silent.accept().close();
+
                 // Then
-                assertThat(first.isConnected() && second.isConnected()).isTrue();
                 assertThat(follower.unreachable).hasValue(1);
                 assertThat(follower.interrupted).contains(key);
             }
@@ -137,15 +138,14 @@ class ReplicaFetchConnectionIT extends ReplicaFetchFixture {
         // Given
         byte[][] responses = {
             "HTTP/1.1 400 Bad Request\r\n".getBytes(java.nio.charset.StandardCharsets.US_ASCII),
-            {0, 0, 0, 10, 0, 0, 0, 9, 0, 0, 0, 0, 0, 0},
+            {0, 0, 0, 10, 0, 0, 0, 99, 0, 0, 0, 0, 0, 0},
             {0, 0, 0, 10, 0, 0, 0, 1, 0, 0, 127, 127, 127, 127},
             {0, 0, 0, 12, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 7, 7},
             {0, 0, 0, 6, 0, 0, 0, 1, 0, 0}
         };
         ReplicaKey key = replicas.partition(0);
         replicas.append(key, Batches.of("a"));
-        linkKeys = FakeKeys.OLDER;
-        broker.node.linkKeys = linkKeys;
+
         InetSocketAddress right = address;
         try (ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             address = new InetSocketAddress(InetAddress.getLoopbackAddress(), server.getLocalPort());
@@ -156,9 +156,7 @@ class ReplicaFetchConnectionIT extends ReplicaFetchFixture {
             for (byte[] response : responses) {
                 try (Socket socket = server.accept()) {
                     socket.setSoTimeout(90_000);
-                    assertThat(socket.getInputStream().read()).isGreaterThanOrEqualTo(0);
-                    socket.getOutputStream().write(response);
-                    socket.getOutputStream().flush();
+                    FakeKeys.answer(socket, right, response);
                     socket.getInputStream().readAllBytes();
                 } catch (java.net.SocketException reset) {
                     // Closed with bytes unread: as good.

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.kafka.testing.Broker;
 import io.sluice.kafka.testing.RawClient;
 import io.sluice.log.ErrorCode;
@@ -23,8 +22,7 @@ class AddPartitionsToTxnTest {
         try (Broker broker = new Broker();
                 RawClient client = broker.client()) {
             // Given
-            broker.node.image.features.put(MetadataLevels.FEATURE, MetadataLevels.TRANSACTIONS);
-            var ofService = new InternalTopic("owned", MetadataLevels.TRANSACTIONS, "owned.", Map.of());
+            var ofService = new InternalTopic("owned", "owned.", Map.of());
             broker.node.internalTopics = InternalTopics.with(List.of(ofService.ownedBy("owner")));
             TopicInfo plain = broker.node.topic("owned", 1);
             var configs = Map.of("owner", InternalTopic.OWNER);

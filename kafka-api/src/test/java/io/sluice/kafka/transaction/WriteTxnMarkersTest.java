@@ -3,7 +3,6 @@ package io.sluice.kafka.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.kafka.testing.Broker;
 import io.sluice.kafka.testing.RawClient;
 import io.sluice.log.ErrorCode;
@@ -26,7 +25,6 @@ class WriteTxnMarkersTest {
             throws Exception {
         try (Broker broker = new Broker();
                 RawClient client = broker.client()) {
-            broker.node.image.features.put(MetadataLevels.FEATURE, MetadataLevels.TRANSACTIONS);
             broker.topic(topic, 1);
             var marker = new WritableTxnMarker().setProducerId(producerId).setProducerEpoch(epoch);
             marker.topics().add(new WritableTxnMarkerTopic().setName(topic).setPartitionIndexes(List.of(0)));

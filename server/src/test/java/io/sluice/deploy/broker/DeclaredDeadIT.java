@@ -59,7 +59,7 @@ class DeclaredDeadIT {
             Cluster cluster = Cluster.get(one.actorSystem());
             Address addressOfTwo = new Address(cluster.selfAddress().protocol(), "sluice", "127.0.0.1", ports.get(1));
             // The first start needs all voters, so the third asks to join and then stays away.
-            VoterView flag = new VoterView(null, List.of(1, 2, 3), 0, VoterView.Source.FLAG, false, false);
+            VoterView flag = new VoterView(null, List.of(1, 2, 3), 0, false, false, false);
             DoorMessage knock = new DoorMessage.Knock(3, "127.0.0.1", ports.get(2), flag, false);
             Awaitility.await("2 is in").atMost(WITHIN).until(() -> {
                 cluster.system().actorSelection("/system/cluster-door").tell(knock, ActorRef.noSender());

@@ -7,7 +7,6 @@ import akka.http.javadsl.model.HttpMethods;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.InternalTopic;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.ServiceContext;
 import io.sluice.http.route.Answers;
@@ -26,8 +25,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The smallest service: it counts its coordinators. Its settings and its part of the OpenAPI file are among the tests' resources. */
 final class ExampleService implements Service, HttpApi {
     static final String SETTINGS_PREFIX = "example.topic.";
-    static final InternalTopic TOPIC = new InternalTopic(
-            "__example", MetadataLevels.KNOWN.max(), SETTINGS_PREFIX, Map.of("cleanup.policy", "compact"));
+    static final InternalTopic TOPIC =
+            new InternalTopic("__example", SETTINGS_PREFIX, Map.of("cleanup.policy", "compact"));
 
     private record Coordinators(Set<Integer> partitions) implements Instance {
         @Override

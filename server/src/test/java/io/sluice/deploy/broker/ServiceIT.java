@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.metadata.Controller;
 import io.sluice.connect.ConnectService;
 import io.sluice.engine.supervisor.Engine;
 import io.sluice.http.route.Json;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,15 +36,23 @@ class ServiceIT {
 
     @BeforeAll
     static void start(@TempDir Path data) {
+        broker = start(data, withExample());
+    }
+
+    private static Wiring withExample() {
         List<Wiring.Part> parts = new ArrayList<>(Wiring.STANDARD.parts());
         parts.add(new Wiring.Part(new ExampleService(), new ExampleService()));
-        broker = Broker.start(
+        return new Wiring(parts);
+    }
+
+    private static Broker start(Path data, Wiring wiring) {
+        return Broker.start(
                 BrokerSettings.parse(NodeSettings.of(Map.of(
                         "log.dirs", data.toString(),
                         "listeners", "PLAINTEXT://127.0.0.1:0",
                         "sluice.http.listen", "127.0.0.1:0",
                         "example.topic.num.partitions", "3"))),
-                new Wiring(parts),
+                wiring,
                 () -> {});
     }
 
@@ -51,9 +61,9 @@ class ServiceIT {
         broker.close();
     }
 
-    private static HttpResponse<String> send(String method, String path) throws Exception {
+    private static HttpResponse<String> send(Broker to, String method, String path) throws Exception {
         HttpRequest request = HttpRequest.newBuilder(
-                        URI.create("http://" + broker.http().orElseThrow() + path))
+                        URI.create("http://" + to.http().orElseThrow() + path))
                 .version(HttpClient.Version.HTTP_1_1)
                 .method(method, HttpRequest.BodyPublishers.noBody())
                 .build();
@@ -64,12 +74,32 @@ class ServiceIT {
     void itsSettingsShapeItsTopicAndItsRouteSeesItsCoordinators() throws Exception {
         Nodes.await(broker.node().controller().internalTopic(ExampleService.TOPIC, 90_000));
 
-        await().untilAsserted(
-                        () -> assertThat(send("GET", "/v1/example").body()).contains("\"coordinators\":3"));
+        await().untilAsserted(() ->
+                assertThat(send(broker, "GET", "/v1/example").body()).contains("\"coordinators\":3"));
         assertThat(broker.node().metadata().topic("__example").orElseThrow().configs())
                 .containsEntry("cleanup.policy", "compact")
                 .containsEntry("segment.bytes", "2097152");
-        assertThat(send("DELETE", "/v1/topics/__example").body()).contains("Internal topics can't be deleted");
+        assertThat(send(broker, "DELETE", "/v1/topics/__example").body()).contains("Internal topics can't be deleted");
+    }
+
+    @Test
+    void aClientsTopicThatIsOlderThanTheServiceGetsNoCoordinator(@TempDir Path data) throws Exception {
+        // Given
+        var topic = new Controller.NewTopic(ExampleService.TOPIC.topic(), 1, (short) 1, List.of(), Map.of());
+        try (Broker before = start(data, Wiring.STANDARD)) {
+            Nodes.await(before.node().controller().createTopics(List.of(topic), false, 90_000));
+        }
+
+        // When
+        try (Broker after = start(data, withExample())) {
+            UUID id = after.node().metadata().topic(topic.name()).orElseThrow().id();
+            await().until(() -> after.node().leader(id, 0) != null);
+
+            // Then
+            assertThat(send(after, "GET", "/v1/example").body()).contains("\"coordinators\":0");
+            assertThat(send(after, "DELETE", "/v1/topics/__example").statusCode())
+                    .isEqualTo(204);
+        }
     }
 
     @Test
@@ -87,7 +117,7 @@ class ServiceIT {
     @Test
     void itsRouteIsInTheOpenApiFileBesideTheOthers() throws Exception {
         assertThat(Json.MAPPER
-                        .readTree(send("GET", "/v1/openapi.json").body())
+                        .readTree(send(broker, "GET", "/v1/openapi.json").body())
                         .path("paths")
                         .fieldNames())
                 .toIterable()

@@ -181,7 +181,7 @@ class TopicOwnerIT {
     }
 
     @Test
-    void anOlderClusterKeepsItsTopicAndGetsTheNewSettingsWithItsUpgrade(@TempDir Path data) throws Exception {
+    void anOlderClusterKeepsItsTopicAndTakesTheNewSettings(@TempDir Path data) throws Exception {
         StoredVersion.unpack("version-1-level-7", data);
         try (SluiceBroker older = SluiceBroker.start(data)) {
             RawWriter client = new RawWriter(older);
@@ -195,9 +195,6 @@ class TopicOwnerIT {
                     Map.of(
                             "configs",
                             Json.MAPPER.createObjectNode().putNull(key).putNull("confluent.tier.enable")));
-            assertThat(client.send("POST", "/v1/topics", validated).body()).contains("need metadata level 8");
-
-            Nodes.await(older.broker().node().controller().raiseLevel((short) 8, false, 90_000));
 
             client.require("POST", "/v1/topics", validated);
             assertThat(client.post(TOPIC, KEY, null).statusCode()).isEqualTo(200);

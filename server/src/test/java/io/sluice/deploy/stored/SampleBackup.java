@@ -5,16 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.cluster.backup.job.BackupJob;
 import io.sluice.cluster.backup.job.BackupService;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.deploy.testing.SluiceBroker;
 import io.sluice.testing.Patience;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.FeatureUpdate;
-import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.awaitility.Awaitility;
 
 /** Makes a store with two encrypted backups, and a data folder that was restored from it. Run by hand. */
@@ -26,14 +21,10 @@ public final class SampleBackup {
         Path folder = Path.of(arguments[0]);
         StoredVersion.unpack("version-1-level-7", folder.resolve("lost"));
         try (SluiceBroker broker = builder(folder, "lost")
-                        .config("log.retention.check.interval.ms", "200")
-                        .config("sluice.tier.upload.ms", "1000")
-                        .start();
-                Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrap()))) {
-            var level = new FeatureUpdate(MetadataLevels.TIERING, FeatureUpdate.UpgradeType.UPGRADE);
-            admin.updateFeatures(Map.of(MetadataLevels.FEATURE, level), new UpdateFeaturesOptions())
-                    .all()
-                    .get();
+                .config("log.retention.check.interval.ms", "200")
+                .config("sluice.tier.upload.ms", "1000")
+                .start()) {
+
             SampleTier.main(new String[] {broker.bootstrap()});
             run(broker, backups -> backups.create("older"));
             try (SampleTransactions transactions = new SampleTransactions(broker.bootstrap())) {

@@ -269,6 +269,17 @@ class StoredDataIT {
     }
 
     @Test
+    void aStoredAclKeepsItsHostName(@TempDir Path data) throws Exception {
+        StoredVersion.unpack("version-2-level-15", data);
+
+        try (SluiceBroker broker = start(data)) {
+            assertThat(broker.broker().node().security().image().acls().all())
+                    .map(acl -> acl.principal() + " from " + acl.host())
+                    .containsExactly("User:ann from app.example.org");
+        }
+    }
+
+    @Test
     void aStoredLogoutEndsItsSessionAndNoOther(@TempDir Path data) throws Exception {
         // Given two cookies of a user, who has logged out with the first
         StoredVersion.unpack("version-1-level-6", data);

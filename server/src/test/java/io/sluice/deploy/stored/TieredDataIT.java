@@ -3,7 +3,6 @@ package io.sluice.deploy.stored;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.deploy.testing.SluiceBroker;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,9 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,10 +31,7 @@ class TieredDataIT {
         try (SluiceBroker broker = start(data);
                 Admin admin = admin(broker);
                 SampleTransactions transactions = new SampleTransactions(broker.bootstrap())) {
-            var level = new FeatureUpdate(MetadataLevels.TIERING, FeatureUpdate.UpgradeType.UPGRADE);
-            admin.updateFeatures(Map.of(MetadataLevels.FEATURE, level), new UpdateFeaturesOptions())
-                    .all()
-                    .get();
+
             transactions.commit("new", 3); // the offset that the group has
             transactions.readUntil("new");
             Set<String> topics = admin.listTopics().names().get();

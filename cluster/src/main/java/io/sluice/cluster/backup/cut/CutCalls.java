@@ -33,9 +33,6 @@ import java.util.function.Function;
 final class CutCalls {
     private static final RelayLimits LIMITS = new RelayLimits(10_000, 65_536, "limit");
 
-    /** An older release never answers, and the first step is no work. */
-    private static final int BEGIN_TIMEOUT_MS = 5_000;
-
     static final int TIMEOUT_MS = 30_000;
 
     private final RequestRelay<CutRequest, Response> relay;
@@ -51,8 +48,8 @@ final class CutCalls {
 
     /** Fails with a reason for users: a {@link TimeoutException} if the node is silent, else an {@link IOException}. */
     CompletableFuture<Void> ask(int node, CutRequest request) {
-        int timeoutMs = request.step() == Step.BEGIN ? BEGIN_TIMEOUT_MS : TIMEOUT_MS;
-        return relay.ask(node, request, timeoutMs).thenAccept(response -> {
+
+        return relay.ask(node, request, TIMEOUT_MS).thenAccept(response -> {
             if (response.problem() != null) {
                 String reason = "node " + node + ": " + response.problem();
                 throw new CompletionException(
@@ -80,8 +77,8 @@ final class CutCalls {
             if (error != ErrorCode.REQUEST_TIMED_OUT) {
                 return new Response("it can't be reached", false);
             }
-            String hint = request.step() == Step.BEGIN ? "; if it runs a release without backups, upgrade it" : "";
-            return new Response("it does not answer" + hint, true);
+
+            return new Response("it does not answer", true);
         }
 
         @Override

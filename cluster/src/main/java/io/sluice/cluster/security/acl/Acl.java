@@ -12,9 +12,8 @@ import io.sluice.cluster.security.Principal;
  *  int8 resource type | string name | int8 pattern type | string principal type | string principal name | string host | int8 operation | int8 permission
  * </pre>
  *
- * <p>An ACL with a host name is written with the host {@code *} and the principal type {@code type:host}. Older nodes
- * would stop at a name in the field of the host. This way they keep the ACL and apply it to nobody, because no real
- * type contains a colon.
+ * <p>Below metadata level 15, an ACL with a host name was stored with the host {@code *} and the principal type
+ * {@code type:host}. No real type contains a colon.
  *
  * @param host {@code *}, an address or a CIDR block, as the administrator wrote it; in an ALLOW also a host name
  */
@@ -54,10 +53,7 @@ public record Acl(
         out.i8(pattern.type().code())
                 .string(pattern.name())
                 .i8(pattern.patternType().code());
-        boolean named = hasHostName();
-        out.string(named ? principal.type() + ':' + host : principal.type())
-                .string(principal.name())
-                .string(named ? WILDCARD : host);
+        out.string(principal.type()).string(principal.name()).string(host);
         out.i8(operation.code()).i8(permission.code());
     }
 

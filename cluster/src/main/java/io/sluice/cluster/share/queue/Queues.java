@@ -80,16 +80,15 @@ public final class Queues {
         }
     }
 
-    /** Nodes of an older version do not understand the requests of share groups. */
     public boolean isAvailable() {
-        return ClusterFeature.SHARE.isAvailable(node.metadata()) && ClusterFeature.SHARE.of(node.metadata()) > 0;
+        return ClusterFeature.SHARE.of(node.metadata()) > 0;
     }
 
     public void requireAvailable() {
         if (!isAvailable()) {
             throw new SubscriptionException(
                     SubscriptionException.Code.GROUP_REFUSED,
-                    "queues are not enabled: finish the upgrade of the cluster, and raise the feature share.version");
+                    "queues are not enabled: raise the feature share.version");
         }
     }
 

@@ -15,7 +15,6 @@ import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.metadata.Controller.ResourceType;
 import io.sluice.cluster.metadata.ImageSnapshot;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.metadata.Publishers;
 import io.sluice.cluster.metadata.SecuritySamples;
@@ -41,10 +40,9 @@ class MetadataBackupTest {
     private static final String ON = "remote.storage.enable=true";
     private static final UUID STORE = new UUID(7, 7);
 
-    private final TieredMetadata lost = new TieredMetadata(
-                    MetadataLevels.TIERING, "sluice.tier.store=/shared", "log.retention.hours=-1")
-            .start(1, 2, 3);
-    private final TieredMetadata restored = new TieredMetadata(MetadataLevels.TIERING);
+    private final TieredMetadata lost =
+            new TieredMetadata("sluice.tier.store=/shared", "log.retention.hours=-1").start(1, 2, 3);
+    private final TieredMetadata restored = new TieredMetadata();
 
     @BeforeEach
     void useTheCluster() {

@@ -18,7 +18,6 @@ import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.metadata.Controller.ResourceType;
 import io.sluice.cluster.metadata.ImageSnapshot;
 import io.sluice.cluster.metadata.InternalTopic;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.RestoreSource;
 import io.sluice.cluster.metadata.SecuritySamples;
 import io.sluice.cluster.service.ServiceContext;
@@ -46,10 +45,9 @@ class RestorePlanTest {
     private static final String ON = "remote.storage.enable=true";
     private static final InstantSource LATER = InstantSource.fixed(Instant.EPOCH.plus(Duration.ofDays(30)));
 
-    private final TieredMetadata lost = new TieredMetadata(
-                    MetadataLevels.TIERING, "sluice.tier.store=/shared", "log.retention.hours=240")
-            .start(1, 2, 3);
-    private final TieredMetadata restored = new TieredMetadata(MetadataLevels.TIERING, "log.cleanup.policy=compact");
+    private final TieredMetadata lost =
+            new TieredMetadata("sluice.tier.store=/shared", "log.retention.hours=240").start(1, 2, 3);
+    private final TieredMetadata restored = new TieredMetadata("log.cleanup.policy=compact");
     private ObjectStore store;
     private ObjectStore cluster;
 

@@ -34,10 +34,10 @@ class AclTest {
     }
 
     @Test
-    void olderNodesReadAHostNameAsAnAclForAPrincipalThatCannotExist() {
-        Acl forNobody = Acl.allow(new Principal("User:app.example.org", "a:b"), Operation.READ, ORDERS);
+    void aHostNameThatWasStoredInTheTypeOfThePrincipalIsRead() {
+        Acl stored = Acl.allow(new Principal("User:app.example.org", "a:b"), Operation.READ, ORDERS);
 
-        assertThat(bytes(from("app.example.org", Permission.ALLOW))).isEqualTo(bytes(forNobody));
+        assertThat(ByteReader.readAll(bytes(stored), Acl::read)).isEqualTo(from("app.example.org", Permission.ALLOW));
     }
 
     @ParameterizedTest

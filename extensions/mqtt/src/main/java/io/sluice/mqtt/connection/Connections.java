@@ -5,12 +5,12 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoop;
 import io.sluice.cluster.Node;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.security.UserText;
 import io.sluice.cluster.service.ServiceContext;
 import io.sluice.mqtt.MqttLimits;
 import io.sluice.mqtt.MqttMetrics;
 import io.sluice.mqtt.client.NodeParts;
+import io.sluice.mqtt.feed.NodeFeed;
 import io.sluice.mqtt.feed.PartitionId;
 import io.sluice.mqtt.message.Reason;
 import io.sluice.mqtt.route.Routes;
@@ -27,6 +27,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -121,11 +122,11 @@ public final class Connections {
         if (draining || !node.isReady()) {
             return new Reason(Reason.SERVER_UNAVAILABLE, "The node is starting or stopping.");
         }
-        return SessionCoordinators.TOPIC.isInUse(node.metadata())
-                ? null
-                : new Reason(
-                        Reason.SERVER_UNAVAILABLE,
-                        "MQTT needs metadata level " + MetadataLevels.MQTT + ". Finish the upgrade of the cluster.");
+        return Stream.of(SessionCoordinators.TOPIC, NodeFeed.TOPIC)
+                .filter(topic -> !topic.isInUse(node.metadata()))
+                .map(topic -> new Reason(Reason.SERVER_UNAVAILABLE, topic.taken()))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Counts a connection that this node has refused or ended. A fleet can cause thousands, so only a few are logged. */

@@ -18,7 +18,6 @@ import io.sluice.actors.subscription.SubscriptionControl;
 import io.sluice.actors.subscription.SubscriptionRequest;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.InternalTopic;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.ServiceContext;
 import io.sluice.log.batch.Record;
@@ -45,7 +44,6 @@ public final class NodeFeed implements Feed {
     /** Only its segments limit the size of a record. */
     public static final InternalTopic TOPIC = new InternalTopic(
             "__mqtt_retained",
-            MetadataLevels.MQTT,
             "sluice.mqtt.retained.topic.",
             Map.of(
                     "cleanup.policy", "compact",

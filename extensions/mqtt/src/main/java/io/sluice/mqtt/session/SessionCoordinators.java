@@ -12,7 +12,6 @@ import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataImage;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metrics.Meters;
 import io.sluice.cluster.relay.CoordinatorLocator;
 import io.sluice.cluster.security.UserText;
@@ -38,7 +37,6 @@ import org.slf4j.LoggerFactory;
 public final class SessionCoordinators implements LeaderService {
     public static final InternalTopic TOPIC = new InternalTopic(
             "__mqtt_sessions",
-            MetadataLevels.MQTT,
             "sluice.mqtt.sessions.topic.",
             Map.of(
                     "cleanup.policy", "compact",

@@ -40,11 +40,6 @@ public final class EngineSetup {
         return jar.isPresent();
     }
 
-    /** What to do if the cluster is below the engine's metadata level. */
-    public Optional<String> missingLevel() {
-        return resources.isAvailable(node.metadata()) ? Optional.empty() : Optional.of(resources.levelRequired());
-    }
-
     /** Claims the engine's resources, and adds its jar and {@code sluice.ENGINE.java.options}, which win over its own. */
     public CompletionStage<Launch> launch(String ownOptions, Map<String, String> settings) {
         List<String> options = Pattern.compile("\\s+")

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.metadata.ClusterImage;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.security.ClusterSecret;
 import io.sluice.cluster.security.DerivedLogin;
@@ -31,10 +30,7 @@ class JobCredentialsTest {
     private static final Session CLIENT = Session.anonymous(InetAddress.getLoopbackAddress(), "HTTP");
 
     private final ClusterImage image = ClusterImage.EMPTY.with(
-            List.of(
-                    new MetadataRecord.ClusterSecretSet(ClusterSecret.create(Secret::random)),
-                    new MetadataRecord.FeatureLevelSet(MetadataLevels.FEATURE, MetadataLevels.SQL)),
-            1);
+            List.of(new MetadataRecord.ClusterSecretSet(ClusterSecret.create(Secret::random))), 1);
     private final Security node = new Security(
             BrokerSettings.defaults(),
             () -> image,

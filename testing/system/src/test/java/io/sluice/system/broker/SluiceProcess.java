@@ -56,17 +56,10 @@ public final class SluiceProcess implements Broker {
         private final List<String> options = new ArrayList<>();
         private final List<String> wrapper = new ArrayList<>();
         private String javaOptions = "";
-        private Path program;
         private Path config;
 
         private Builder(Path data) {
             this.data = data;
-        }
-
-        /** The {@code bin/sluice} to start; null, the default, stands for {@link SluiceProcess#launcher()}. */
-        public Builder program(Path program) {
-            this.program = program;
-            return this;
         }
 
         /** A configuration file, which also provides the addresses. */
@@ -143,7 +136,7 @@ public final class SluiceProcess implements Broker {
         /** Starts it and does not wait. */
         public SluiceProcess launch() throws IOException {
             var command = new ArrayList<>(wrapper);
-            command.add((program == null ? launcher() : program).toString());
+            command.add(launcher().toString());
             command.addAll(List.of("start", "--data", data.toString()));
             command.addAll(
                     config == null

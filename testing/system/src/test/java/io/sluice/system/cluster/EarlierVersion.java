@@ -12,7 +12,7 @@ import java.nio.file.StandardOpenOption;
 
 /** Builds the distribution of an earlier commit of this repository, and keeps it in {@code target/versions} for later runs. */
 final class EarlierVersion {
-    /** The version whose programs must keep working, and whose nodes must work beside today's. */
+    /** The version whose programs must keep working. */
     static final String PREVIOUS = "9d7509ab";
 
     private EarlierVersion() {}

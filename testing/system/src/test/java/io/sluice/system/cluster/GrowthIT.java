@@ -40,7 +40,6 @@ class GrowthIT {
         cluster.nodes().forEach(TestNode::omitVoters);
         StoredData.unpack(STORED, cluster.node(1).data());
         cluster.startFirst(1);
-        sluice("cluster upgrade");
         List<String> old = oldRecords();
         try (var workload = Workload.start(new Workload.Options(cluster.bootstrap(), "growing", 3, 1, 1, 1))) {
             workload.awaitCommits(WITHIN);

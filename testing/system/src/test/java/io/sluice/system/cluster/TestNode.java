@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sluice.system.broker.JvmOptions;
 import io.sluice.system.broker.SluiceProcess;
-import io.sluice.testing.QuickJvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -57,7 +56,6 @@ public final class TestNode {
     private SlowDisk slowDisk;
     private Optional<MemoryDisk> memoryDisk = Optional.empty();
     private Optional<LoopDisk> loopDisk = Optional.empty();
-    private Path program;
     private List<ScheduledFuture<?>> pulse = List.of();
     private boolean paused;
 
@@ -114,16 +112,6 @@ public final class TestNode {
 
     private Path dataInFolder() {
         return folder.resolve("data-" + id);
-    }
-
-    /** Its next starts use this build, and its class archive. */
-    synchronized void installThisBuild() {
-        program = null;
-    }
-
-    /** Selects the {@code bin/sluice} of its next starts. */
-    synchronized void install(Path program) {
-        this.program = program;
     }
 
     /** Its next starts have seeds, but no {@code --voters}. */
@@ -186,9 +174,8 @@ public final class TestNode {
     /** Starts it, and does not wait. */
     public synchronized void launch() {
         assertThat(isRunning()).as("node %d runs", id).isFalse();
-        String quick = program == null ? JvmOptions.SLUICE : QuickJvm.OPTIONS;
+
         var builder = SluiceProcess.in(data())
-                .program(program)
                 .host(network.host(id))
                 .port(network.kafkaPort(id))
                 .httpPort(network.httpPort(id))
@@ -196,7 +183,7 @@ public final class TestNode {
                 .option("--akka", network.host(id) + ":" + network.akkaPort(id))
                 .option("--log-level", "info")
                 .option("--log-file", log())
-                .javaOptions(quick + JAVA_OPTIONS + boot + " " + network.javaOptions(id))
+                .javaOptions(JvmOptions.SLUICE + JAVA_OPTIONS + boot + " " + network.javaOptions(id))
                 .within(network.wrapper(id));
         if (!seeds.isEmpty()) {
             builder.option("--seeds", seeds);

@@ -3,7 +3,6 @@ package io.sluice.connect.route;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.security.DerivedLogins;
 import io.sluice.cluster.security.Principal;
 import io.sluice.cluster.security.Security;
@@ -61,10 +60,7 @@ record ConfigChange(Security security, WorkerCalls worker, String connector) {
     private CompletionStage<Map<String, String>> prepare(
             Map<String, String> sent, Map<String, String> all, Map<String, String> stored) {
         DerivedLogins logins = security.derivedLogins();
-        if (!logins.isAvailable()) {
-            throw Problem.of(ProblemKind.NO_ENGINE, MetadataLevels.required("Connectors", MetadataLevels.ENGINES))
-                    .asException();
-        }
+
         if (all.get("connector.class") == null) {
             throw Problem.of(ProblemKind.BAD_CONFIG, "The setting connector.class is missing.")
                     .asException();

@@ -31,7 +31,6 @@ public final class WorkerProgram implements EngineProgram {
     private final BooleanSupplier isRestored;
     private final WorkerSettings settings;
     private final EngineSetup setup;
-    private final Optional<String> fixedObstacle;
     private Set<String> startedPlugins = Set.of();
     private List<Object> startedTrust = List.of();
 
@@ -42,7 +41,6 @@ public final class WorkerProgram implements EngineProgram {
         this.isRestored = isRestored;
         this.settings = new WorkerSettings(node.settings());
         this.setup = new EngineSetup(node, EngineResources.CONNECT, JAR);
-        this.fixedObstacle = fixedObstacle();
     }
 
     /** Refuses the settings that the constructor would refuse. */
@@ -62,10 +60,7 @@ public final class WorkerProgram implements EngineProgram {
 
     @Override
     public Optional<String> obstacle() {
-        return fixedObstacle.or(setup::missingLevel);
-    }
 
-    private Optional<String> fixedObstacle() {
         if (!node.settings().booleanValue("sluice.connect.enable")) {
             return Optional.of("Connect is turned off on node " + node.id()
                     + " (sluice.connect.enable=false): use another node, or change the setting.");

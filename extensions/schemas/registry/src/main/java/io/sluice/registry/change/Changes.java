@@ -4,7 +4,6 @@ package io.sluice.registry.change;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.membership.RelayMeters;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
-import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.relay.RelayLimits;
 import io.sluice.cluster.relay.RelayLink;
 import io.sluice.cluster.relay.RequestRelay;
@@ -71,7 +70,7 @@ public final class Changes {
 
     /** Completes with the change's result when this node's image shows it, or fails with a {@link RegistryException}. */
     public CompletableFuture<List<Integer>> submit(Change change) {
-        requireLevel();
+
         byte[] bytes = CoordinatorService.write(change);
         return ownTopic()
                 .thenCompose(
@@ -90,22 +89,8 @@ public final class Changes {
                 .thenCompose(end -> follower.reach(end.nextOffset()));
     }
 
-    public void requireLevel() {
-        if (MetadataLevels.of(node.metadata()) < MetadataLevels.SCHEMAS) {
-            throw new RegistryException(
-                    RegistryError.NOT_PERMITTED, MetadataLevels.required("Schemas", MetadataLevels.SCHEMAS));
-        }
-    }
-
     private CompletableFuture<Outcome> end() {
-        if (MetadataLevels.of(node.metadata()) >= MetadataLevels.SCHEMAS) {
-            return send(new UUID(0, 0), new byte[0], 0);
-        }
-        // The leader may be an older node, which has no coordinator.
-        return node.backlogs()
-                .from(SchemasTopic.NAME, 0, Long.MAX_VALUE)
-                .thenApply(end -> Outcome.done(
-                        Optional.ofNullable(end).orElseThrow(Changes::noLeader).highWatermark(), List.of()));
+        return send(new UUID(0, 0), new byte[0], 0);
     }
 
     /** The controller's response also brings this node's metadata up to date. */

@@ -47,7 +47,7 @@ record TakeOver(Dispatch dispatch, Registry registry, Node node) implements Rout
 
     private CompletionStage<?> takeOver(Call call) {
         boolean isDryRun = call.exchange.query("dryRun", false);
-        registry.changes().requireLevel();
+
         call.requireCurrent();
         TopicInfo topic = node.metadata()
                 .topic(SchemasTopic.NAME)

@@ -3,7 +3,6 @@ package io.sluice.registry.store;
 
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataImage;
-import io.sluice.cluster.metadata.MetadataLevels;
 import java.util.Map;
 
 /** The topic with the registry's state. Another registry may own it, and then the nodes only read it. */
@@ -14,7 +13,6 @@ public final class SchemasTopic {
     /** A change is one batch, and may have the largest schema with every character escaped. */
     public static final InternalTopic TOPIC = new InternalTopic(
                     NAME,
-                    MetadataLevels.SCHEMAS,
                     InternalTopic.CONSUMER_OFFSETS.settingsPrefix(),
                     Map.of("cleanup.policy", "compact", "max.message.bytes", Integer.toString(16 << 20)),
                     1)

@@ -54,7 +54,7 @@ public final class SqlProgram implements EngineProgram {
             return Optional.of("This broker can't run SQL, because it has no " + JAR
                     + ": start a node from Sluice's archive, package or image.");
         }
-        return setup.missingLevel();
+        return Optional.empty();
     }
 
     @Override
