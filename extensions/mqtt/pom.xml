@@ -15,6 +15,7 @@
 
   <properties>
     <sluice.test.fixture>node</sluice.test.fixture>
+    <sluice.test.listeners>kafka</sluice.test.listeners>
   </properties>
 
   <dependencies>
@@ -23,6 +24,7 @@
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId></dependency>
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-kafka-api</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

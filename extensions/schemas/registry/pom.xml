@@ -15,11 +15,14 @@
 
   <properties>
     <sluice.test.fixture>node</sluice.test.fixture>
+    <sluice.test.listeners>kafka</sluice.test.listeners>
   </properties>
 
   <dependencies>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-http-api</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-schemas</artifactId></dependency>
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-kafka-api</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-client</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -16,10 +16,12 @@ import io.sluice.http.queue.QueueApi;
 import io.sluice.http.route.Json;
 import io.sluice.http.scrub.ScrubApi;
 import io.sluice.http.server.HttpOptions;
+import io.sluice.http.server.HttpProtocol;
 import io.sluice.http.server.HttpServer;
 import io.sluice.http.service.HttpApi;
 import io.sluice.testing.Patience;
 import io.sluice.testing.node.Nodes;
+import io.sluice.testing.node.TestNodes;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -39,20 +41,26 @@ public final class Web implements AutoCloseable {
     public final PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     public final SluiceNode node;
     public final HttpServer server;
+    private final TestNodes nodes;
     private final HttpClient client = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(Patience.WITHIN)
             .build();
 
     private Web(NodeOptions options, InstantSource clock, List<HttpApi> apis) throws Exception {
-        node = Nodes.start(
-                options.withServices(List.of(ShareGroups.SERVICE, ScrubService.SERVICE, BackupService.SERVICE))
-                        .withMetrics(meters));
-        server = HttpServer.start(
-                node,
-                HttpOptions.of(node.settings(), "127.0.0.1", 0, meters)
-                        .withApis(apis)
-                        .withClock(clock));
+        nodes = TestNodes.of(
+                        options.withServices(List.of(ShareGroups.SERVICE, ScrubService.SERVICE, BackupService.SERVICE))
+                                .withMetrics(meters))
+                .serving((opened, unused) -> Map.of(
+                        HttpProtocol.NAME,
+                        HttpServer.start(
+                                opened,
+                                HttpOptions.of(opened.settings(), "127.0.0.1", 0, meters)
+                                        .withApis(apis)
+                                        .withClock(clock))))
+                .start();
+        node = nodes.member(1).node();
+        server = (HttpServer) nodes.member(1).server(HttpProtocol.NAME);
     }
 
     public static Web start(Path data, Map<String, String> settings) throws Exception {
@@ -120,12 +128,11 @@ public final class Web implements AutoCloseable {
 
     /** The value of a counter or gauge. */
     public double metric(String name, String... tags) {
-        return meters.get(name).tags(tags).meter().measure().iterator().next().getValue();
+        return nodes.member(1).metric(name, tags);
     }
 
     @Override
     public void close() {
-        server.close();
-        Nodes.stop(List.of(node));
+        nodes.close();
     }
 }

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.cluster.backup.job.BackupJob;
 import io.sluice.cluster.backup.job.BackupService;
-import io.sluice.deploy.registry.PatientRegistry;
+import io.sluice.deploy.schemas.PatientRegistry;
 import io.sluice.deploy.testing.SluiceBroker;
 import io.sluice.registry.store.SavedSchemas;
 import io.sluice.testing.NodeSettings;

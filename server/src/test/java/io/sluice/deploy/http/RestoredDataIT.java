@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.cluster.scrub.ScrubService;
-import io.sluice.deploy.registry.PatientRegistry;
+import io.sluice.deploy.schemas.PatientRegistry;
 import io.sluice.deploy.stored.StoredVersion;
 import io.sluice.deploy.testing.SluiceBroker;
 import java.nio.file.Files;

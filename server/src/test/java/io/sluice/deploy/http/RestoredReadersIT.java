@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.actors.subscription.Isolation;
 import io.sluice.cluster.group.Backlog;
-import io.sluice.deploy.registry.PatientRegistry;
+import io.sluice.deploy.schemas.PatientRegistry;
 import io.sluice.deploy.testing.SluiceBroker;
 import io.sluice.log.OffsetJumps;
 import io.sluice.registry.store.SchemasTopic;

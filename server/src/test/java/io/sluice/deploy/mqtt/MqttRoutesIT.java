@@ -7,7 +7,7 @@ import static io.sluice.testing.mqtt.Publish.message;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.deploy.registry.PatientRegistry;
+import io.sluice.deploy.schemas.PatientRegistry;
 import io.sluice.deploy.stored.SampleMqtt;
 import io.sluice.deploy.testing.SluiceBroker;
 import io.sluice.mqtt.session.Clients;

@@ -13,7 +13,6 @@ import io.sluice.client.Record;
 import io.sluice.client.RecordSubscriber;
 import io.sluice.client.SluiceClient;
 import io.sluice.deploy.http.ThreeBrokers;
-import io.sluice.deploy.registry.PatientRegistry;
 import io.sluice.deploy.testing.SluiceBroker;
 import io.sluice.http.record.NewRecord;
 import io.sluice.testing.node.Nodes;

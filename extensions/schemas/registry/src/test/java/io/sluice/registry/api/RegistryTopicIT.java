@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.deploy.registry;
+package io.sluice.registry.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.sluice.deploy.http.ThreeBrokers;
-import io.sluice.deploy.testing.SluiceBroker;
+import io.sluice.kafka.testing.Cluster;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +23,9 @@ class RegistryTopicIT {
 
     @Test
     void anotherRegistrysTopicIsFollowedUntilItIsTakenOver() throws Exception {
-        try (SluiceBroker broker = Api.start(data, Map.of("sluice.schemas.versions.max", "4"));
+        try (Cluster broker = Api.start(data, 1, Map.of("sluice.schemas.versions.max", "4"));
                 KafkaProducer<String, String> other = producer(broker)) {
-            Api api = new Api(broker, null);
+            Api api = new Api(broker.member(1), null);
             api.expect("GET /subjects => []\nDELETE /subjects/s => 40401\nGET /v1/topics/_schemas => {status: 404}");
             other.initTransactions();
             other.beginTransaction();
@@ -73,15 +72,16 @@ class RegistryTopicIT {
                 DELETE /subjects/s?permanent=true => [1, 2]
                 """);
         }
-        try (SluiceBroker restarted = Api.start(data, Map.of())) {
-            new Api(restarted, null).expect("POST /subjects/s/versions {schema: ['long']} => {id: 10, version: 1}");
+        try (Cluster restarted = Api.start(data, 1, Map.of())) {
+            new Api(restarted.member(1), null)
+                    .expect("POST /subjects/s/versions {schema: ['long']} => {id: 10, version: 1}");
         }
     }
 
     @Test
     void aFullRegistryRefusesNewSchemasUntilOneIsDeleted() throws Exception {
-        try (SluiceBroker broker = Api.start(data, Map.of("sluice.schemas.total.max.bytes", "10000"))) {
-            Api api = new Api(broker, null);
+        try (Cluster broker = Api.start(data, 1, Map.of("sluice.schemas.total.max.bytes", "10000"))) {
+            Api api = new Api(broker.member(1), null);
             String note = "x".repeat(4_800);
 
             api.expect("""
@@ -99,11 +99,11 @@ class RegistryTopicIT {
 
     @Test
     void aWriteThatTheLogRefusesFailsAndUsesNoId() throws Exception {
-        try (SluiceBroker broker = Api.start(data, Map.of("offsets.topic.segment.bytes", "1048576"))) {
+        try (Cluster broker = Api.start(data, 1, Map.of("offsets.topic.segment.bytes", "1048576"))) {
             // The schema is within its own limit, but its batch is larger than a segment.
             String note = "x".repeat(1_048_576 - 30);
 
-            new Api(broker, null).expect("""
+            new Api(broker.member(1), null).expect("""
                 POST /subjects/s/versions {schema: {type: 'int', note: '%s'}} => 50001
                 POST /subjects/s/versions {schema: ['int']} => {id: 1, version: 1}
                 """.formatted(note));
@@ -112,9 +112,9 @@ class RegistryTopicIT {
 
     @Test
     void aStoredSchemaBecomesUsableWhenItsReferenceArrives() throws Exception {
-        try (SluiceBroker broker = Api.start(data, Map.of());
+        try (Cluster broker = Api.start(data, 1, Map.of());
                 KafkaProducer<String, String> other = producer(broker)) {
-            Api api = new Api(broker, null);
+            Api api = new Api(broker.member(1), null);
             String part = "{\"type\": \"fixed\", \"name\": \"P\", \"size\": 1}";
             String check = "POST /compatibility/subjects/whole/versions/1 {schema: [" + part + "]} => ";
             other.initTransactions();
@@ -133,8 +133,8 @@ class RegistryTopicIT {
 
     @Test
     void theRegistryTakesNoSubscriptionFromClients() throws Exception {
-        try (SluiceBroker broker = Api.start(data, Map.of("sluice.subscriptions.max", "1"))) {
-            Api api = new Api(broker, null);
+        try (Cluster broker = Api.start(data, 1, Map.of("sluice.subscriptions.max", "1"))) {
+            Api api = new Api(broker.member(1), null);
             api.expect("GET /v1/cluster => {hasSchemas: false}");
 
             api.expect("POST /subjects/t-value/versions {schema: ['int']} => {id: 1}");
@@ -151,9 +151,9 @@ class RegistryTopicIT {
 
     @Test
     void aForeignTopicAboveTheLimitsNeverGivesA404AndCanBeReplaced() throws Exception {
-        try (SluiceBroker broker = Api.start(data, Map.of("sluice.schemas.total.max.bytes", "200"));
+        try (Cluster broker = Api.start(data, 1, Map.of("sluice.schemas.total.max.bytes", "200"));
                 KafkaProducer<String, String> other = producer(broker)) {
-            Api api = new Api(broker, null);
+            Api api = new Api(broker.member(1), null);
             other.initTransactions();
             other.beginTransaction();
             write(other, "s", 7, ", note: '" + "x".repeat(200) + "'");
@@ -175,7 +175,7 @@ class RegistryTopicIT {
                 POST /v1/topics {name: 'checked', configs: {'confluent.value.schema.validation': 'true'}} => {}
                 POST /v1/topics/checked/records {valueBase64: 'AAAAAAcC'} => {type: 'urn:sluice:problem:not-enough-replicas'}
                 """);
-            var node = broker.broker().node();
+            var node = broker.member(1).node();
             node.controller()
                     .deleteTopics(
                             List.of(node.metadata()
@@ -192,9 +192,8 @@ class RegistryTopicIT {
     @Test
     @Tag("slow")
     void everyNodeSeesAWriteAtOnceEvenIfItIsLargerThanAMessageBetweenNodes() throws Exception {
-        List<SluiceBroker> brokers = ThreeBrokers.start(
-                data, (builder, index) -> PatientRegistry.apply(builder).config("sluice.http.listen", "127.0.0.1:0"));
-        try {
+        try (Cluster cluster = Api.start(data, 3, Map.of())) {
+            List<Cluster.Member> brokers = cluster.members();
             for (int id = 1; id <= brokers.size(); id++) {
                 String schema =
                         "{schema: {type: 'int', note: '" + Integer.toString(id).repeat(1_000_000) + "'}}";
@@ -202,16 +201,14 @@ class RegistryTopicIT {
                 new Api(brokers.get(id - 1), null)
                         .expect("POST /subjects/s/versions " + schema + " => {id: " + id + "}");
 
-                for (SluiceBroker broker : brokers) {
-                    new Api(broker, null).expect("GET /subjects/s/versions/latest => {id: " + id + "}");
+                for (Cluster.Member member : brokers) {
+                    new Api(member, null).expect("GET /subjects/s/versions/latest => {id: " + id + "}");
                 }
             }
-        } finally {
-            ThreeBrokers.stop(brokers);
         }
     }
 
-    private static KafkaProducer<String, String> producer(SluiceBroker broker) {
+    private static KafkaProducer<String, String> producer(Cluster broker) {
         return new KafkaProducer<>(
                 Map.of("bootstrap.servers", broker.bootstrap(), "transactional.id", "mirror"),
                 new StringSerializer(),

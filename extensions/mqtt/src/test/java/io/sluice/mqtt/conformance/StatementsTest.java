@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.deploy.mqtt;
+package io.sluice.mqtt.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -52,8 +52,8 @@ class StatementsTest {
 
     private static List<String> statements() throws IOException {
         List<String> statements = new ArrayList<>();
-        for (String line :
-                Files.readAllLines(Checkout.file("server/src/test/resources/io/sluice/deploy/mqtt/statements.txt"))) {
+        for (String line : Files.readAllLines(
+                Checkout.file("extensions/mqtt/src/test/resources/io/sluice/mqtt/conformance/statements.txt"))) {
             String prefix = line.startsWith("3.1.1 ") ? "[3.1.1: MQTT-" : "[MQTT-";
             RANGE.matcher(line).results().forEach(range -> IntStream.rangeClosed(
                             Integer.parseInt(range.group(2)),

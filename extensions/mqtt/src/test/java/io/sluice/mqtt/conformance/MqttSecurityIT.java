@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.deploy.mqtt;
+package io.sluice.mqtt.conformance;
 
 import static io.sluice.testing.mqtt.Connect.client;
 import static io.sluice.testing.mqtt.Publish.message;
@@ -8,12 +8,11 @@ import static org.apache.kafka.common.acl.AclOperation.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sluice.deploy.stored.SampleMqtt;
-import io.sluice.deploy.testing.SluiceBroker;
+import io.sluice.cluster.config.SecuritySettings;
+import io.sluice.kafka.testing.Cluster;
 import io.sluice.mqtt.session.ClientSummary;
 import io.sluice.mqtt.session.Clients;
 import io.sluice.testing.Checkout;
-import io.sluice.testing.NodeSettings;
 import io.sluice.testing.TestCertificate;
 import io.sluice.testing.TokenIssuer;
 import io.sluice.testing.mqtt.Connect;
@@ -29,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -73,7 +73,7 @@ class MqttSecurityIT {
     private static final TestCertificate AUTHORITY = TestCertificate.authority("CN=ca");
     private static final TokenIssuer ISSUER = new TokenIssuer();
 
-    static SluiceBroker broker;
+    static Cluster broker;
     static Admin admin;
     private static Path keyStore;
 
@@ -89,33 +89,32 @@ class MqttSecurityIT {
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
-        SluiceBroker.Builder builder = SluiceBroker.builder()
-                .config("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
-                .config("super.users", "User:ANONYMOUS;User:office")
-                .config("ssl.principal.mapping.rules", "RULE:^CN=(.*)$/$1/")
-                .config("listener.name.mqtts.ssl.client.auth", "requested")
-                .config("sasl.oauthbearer.clock.skew.seconds", "0")
-                .config("quota.window.num", "2")
-                .config("sluice.mqtt.listen", "127.0.0.1:0")
-                .config("sluice.mqtts.listen", "127.0.0.1:0")
-                .config("sluice.mqtt.authentication", "required")
-                .config("sluice.mqtt.connections.max", Integer.toString(CONNECTIONS_MAX))
-                .config("sluice.mqtt.sessions.max", Integer.toString(SESSIONS_MAX))
-                .config("sluice.mqtt.subscriptions.max", "3")
-                .config("sluice.mqtt.retained.bytes", "10000")
-                .config("sluice.mqtt.keep.alive.max.seconds", "600")
-                .config("sluice.mqtt.session.expiry.max.seconds", "900");
-        NodeSettings.of(Map.of("sluice.mqtt.sessions.topic.num.partitions", "1"))
-                .forEach(builder::config);
+        Map<String, String> settings = new HashMap<>();
+
+        settings.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+        settings.put("super.users", "User:ANONYMOUS;User:office");
+        settings.put("ssl.principal.mapping.rules", "RULE:^CN=(.*)$/$1/");
+        settings.put("listener.name.mqtts.ssl.client.auth", "requested");
+        settings.put("sasl.oauthbearer.clock.skew.seconds", "0");
+        settings.put("quota.window.num", "2");
+        settings.put("sluice.mqtts.listen", "127.0.0.1:0");
+        settings.put("sluice.mqtt.authentication", "required");
+        settings.put("sluice.mqtt.connections.max", Integer.toString(CONNECTIONS_MAX));
+        settings.put("sluice.mqtt.sessions.max", Integer.toString(SESSIONS_MAX));
+        settings.put("sluice.mqtt.subscriptions.max", "3");
+        settings.put("sluice.mqtt.retained.bytes", "10000");
+        settings.put("sluice.mqtt.keep.alive.max.seconds", "600");
+        settings.put("sluice.mqtt.session.expiry.max.seconds", "900");
+        settings.put("sluice.mqtt.sessions.topic.num.partitions", "1");
         keyStore = folder.resolve("node.pem");
         writeKeyStore(AUTHORITY.localhost());
-        builder.config("ssl.keystore.type", "PEM")
-                .config("ssl.keystore.location", keyStore.toString())
-                .config("sluice.tls.reload.interval.ms", "100");
-        AUTHORITY.trustSettings().forEach(builder::config);
-        ISSUER.settings(folder).forEach(builder::config);
-        broker = builder.start();
-        admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrap()));
+        settings.put("ssl.keystore.type", "PEM");
+        settings.put("ssl.keystore.location", keyStore.toString());
+        settings.put("sluice.tls.reload.interval.ms", "100");
+        settings.putAll(AUTHORITY.trustSettings());
+        settings.putAll(ISSUER.settings(folder));
+        broker = ConformanceBroker.start(folder.resolve("data"), settings);
+        admin = broker.admin();
         var scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096);
         admin.alterUserScramCredentials(Stream.of("office", "ann", "bob", "leaver", "talker", "listener")
                         .<UserScramCredentialAlteration>map(
@@ -135,9 +134,9 @@ class MqttSecurityIT {
             setRoutes("");
         }
         var connections =
-                broker.broker().metrics().get("sluice.mqtt.connections").gauge();
+                broker.member(1).meters().get("sluice.mqtt.connections").gauge();
         await("no connection is left").pollDelay(Duration.ZERO).until(() -> connections.value() == 0);
-        Clients clients = broker.broker().node().service(Clients.class);
+        Clients clients = broker.member(1).node().service(Clients.class);
         await("no session is left").pollDelay(Duration.ZERO).until(() -> {
             List<ClientSummary> left =
                     Nodes.await(clients.list("", "", Clients.PAGE_MAX)).clients();
@@ -174,7 +173,7 @@ class MqttSecurityIT {
     void aCertificateConfinesADeviceToItsTopics() {
         try (RawMqtt device = RawMqtt.open(
                 AUTHORITY.context(AUTHORITY.issue("CN=carl")).getSocketFactory(),
-                SampleMqtt.address(broker.broker().mqtts().orElseThrow()),
+                broker.member(1).address(SecuritySettings.MQTTS),
                 Version.V5)) {
             assertConfined(device.connect(client("")), "carl");
         }
@@ -436,7 +435,7 @@ class MqttSecurityIT {
         assertThat(above.number(Property.SESSION_EXPIRY)).isEqualTo(900);
         assertThat(without.number(Property.SERVER_KEEP_ALIVE)).isEqualTo(600);
         assertThat(below.all(Property.SERVER_KEEP_ALIVE)).isSubsetOf(599L);
-        assertThat(Nodes.await(broker.broker().node().service(Clients.class).list("", "", 10))
+        assertThat(Nodes.await(broker.member(1).node().service(Clients.class).list("", "", 10))
                         .clients())
                 .map(session -> session.clientId() + " " + session.expirySeconds())
                 .containsExactly("above 900", "below 899", "old 900", "without 0");
@@ -456,7 +455,7 @@ class MqttSecurityIT {
     }
 
     private static SSLSocket secureSocket() throws IOException {
-        InetSocketAddress port = SampleMqtt.address(broker.broker().mqtts().orElseThrow());
+        InetSocketAddress port = broker.member(1).address(SecuritySettings.MQTTS);
         return (SSLSocket) AUTHORITY.context().getSocketFactory().createSocket(port.getHostString(), port.getPort());
     }
 
@@ -485,7 +484,7 @@ class MqttSecurityIT {
     }
 
     private RawMqtt open(Version version) {
-        RawMqtt client = RawMqtt.open(SampleMqtt.address(broker.broker().mqtt().orElseThrow()), version);
+        RawMqtt client = RawMqtt.open(broker.member(1).address(SecuritySettings.MQTT), version);
         opened.add(client);
         return client;
     }

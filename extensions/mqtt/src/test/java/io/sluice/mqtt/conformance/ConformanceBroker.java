@@ -1,13 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.deploy.mqtt;
+package io.sluice.mqtt.conformance;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.sluice.deploy.testing.SluiceBroker;
-import io.sluice.testing.NodeSettings;
+import io.sluice.cluster.config.SecuritySettings;
+import io.sluice.cluster.share.ShareGroups;
+import io.sluice.kafka.testing.Cluster;
+import io.sluice.mqtt.MqttService;
+import io.sluice.mqtt.server.MqttProtocol;
+import io.sluice.testing.node.TestNodes;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -40,31 +46,41 @@ final class ConformanceBroker implements AutoCloseable {
 
     private static final Integer OTHER_PORT = Integer.getInteger("sluice.mqtt.test.port");
 
-    private final SluiceBroker broker;
+    private final Cluster broker;
     private final Admin admin;
 
-    ConformanceBroker(Map<String, String> settings) {
+    ConformanceBroker(Path data, Map<String, String> settings) throws IOException {
         if (OTHER_PORT != null) {
             broker = null;
             admin = null;
             return;
         }
-        SluiceBroker.Builder builder = SluiceBroker.builder().config("sluice.mqtt.listen", "127.0.0.1:0");
-        NodeSettings.of(settings).forEach(builder::config);
-        broker = builder.start();
-        admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrap()));
+        broker = start(data, settings);
+        admin = broker.admin();
     }
 
-    static ConformanceBroker withRoutes() throws Exception {
-        ConformanceBroker started = new ConformanceBroker(Map.of(
-                "authorizer.class.name",
-                "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-                "allow.everyone.if.no.acl.found",
-                "true",
-                "sluice.mqtt.routes",
-                Stream.of(SMALL, COUNTED, SPREAD, JOBS)
-                        .map(name -> name + "/#=" + name)
-                        .collect(Collectors.joining(","))));
+    /** A node that serves Kafka's protocol and MQTT. */
+    static Cluster start(Path data, Map<String, String> settings) throws IOException {
+        Map<String, String> all = new HashMap<>(settings);
+        all.put("sluice.mqtt.listen", "127.0.0.1:0");
+        return new Cluster(data, 1, id -> all)
+                .withNodes(options -> options.withServices(List.of(ShareGroups.SERVICE, MqttService.SERVICE)))
+                .with(nodes -> nodes.serving((node, meters) -> TestNodes.Servers.of(node, MqttProtocol.ports(meters))))
+                .start();
+    }
+
+    static ConformanceBroker withRoutes(Path data) throws Exception {
+        ConformanceBroker started = new ConformanceBroker(
+                data,
+                Map.of(
+                        "authorizer.class.name",
+                        "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                        "allow.everyone.if.no.acl.found",
+                        "true",
+                        "sluice.mqtt.routes",
+                        Stream.of(SMALL, COUNTED, SPREAD, JOBS)
+                                .map(name -> name + "/#=" + name)
+                                .collect(Collectors.joining(","))));
         if (started.admin != null) {
             started.admin
                     .createTopics(List.of(
@@ -84,7 +100,7 @@ final class ConformanceBroker implements AutoCloseable {
     InetSocketAddress address() {
         int port = broker == null
                 ? OTHER_PORT
-                : URI.create("mqtt://" + broker.broker().mqtt().orElseThrow()).getPort();
+                : broker.member(1).address(SecuritySettings.MQTT).getPort();
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     }
 

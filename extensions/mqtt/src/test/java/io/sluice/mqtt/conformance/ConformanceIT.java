@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.deploy.mqtt;
+package io.sluice.mqtt.conformance;
 
+import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The statements of both standards, and the promises of Sluice, as a client sees them. The subjects are nested here so that they share one
@@ -13,8 +15,8 @@ class ConformanceIT {
     private static ConformanceBroker broker;
 
     @BeforeAll
-    static void start() throws Exception {
-        broker = ConformanceBroker.withRoutes();
+    static void start(@TempDir Path data) throws Exception {
+        broker = ConformanceBroker.withRoutes(data);
     }
 
     @AfterAll

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.deploy.mqtt;
+package io.sluice.mqtt.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -46,7 +46,7 @@ class MosquittoComparisonIT {
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
-        sluice = new ConformanceBroker(Map.of());
+        sluice = new ConformanceBroker(folder.resolve("data"), Map.of());
         await().untilAsserted(() -> assertThat(log).content().contains(" running"));
     }
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.deploy.registry;
+package io.sluice.deploy.schemas;
 
 import io.sluice.deploy.testing.SluiceBroker;
 import io.sluice.testing.Patience;

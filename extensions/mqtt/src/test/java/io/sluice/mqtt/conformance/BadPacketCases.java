@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.deploy.mqtt;
+package io.sluice.mqtt.conformance;
 
 import static io.sluice.testing.mqtt.Connect.client;
 import static io.sluice.testing.mqtt.PacketType.AUTH;
@@ -27,6 +27,7 @@ import io.sluice.testing.mqtt.PacketType;
 import io.sluice.testing.mqtt.Property;
 import io.sluice.testing.mqtt.RawMqtt;
 import io.sluice.testing.mqtt.Version;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Damaged, oversized and slow packets cost only their own connection. The module of MQTT tests many more forms of damage, without sockets. */
 abstract class BadPacketCases extends ConformanceCases {
@@ -255,7 +257,7 @@ abstract class BadPacketCases extends ConformanceCases {
     @Test
     @DisplayName("a CONNECT or a message that is never finished ends at its time limit; a keep-alive above the limit is"
             + " lowered")
-    void neverFinished() {
+    void neverFinished(@TempDir Path data) throws Exception {
         Map<String, String> impatient = Map.of(
                 "sluice.mqtt.connect.timeout.ms",
                 "500",
@@ -263,7 +265,7 @@ abstract class BadPacketCases extends ConformanceCases {
                 "500",
                 "sluice.mqtt.keep.alive.max.seconds",
                 "600");
-        try (ConformanceBroker own = new ConformanceBroker(impatient)) {
+        try (ConformanceBroker own = new ConformanceBroker(data, impatient)) {
             // On a slow machine, a good CONNECT may miss the limit too.
             Function<Connect, RawMqtt> connected = connect -> await().ignoreExceptions()
                     .until(() -> closedLater(RawMqtt.open(own.address(), V5)).connect(connect), connection -> true);

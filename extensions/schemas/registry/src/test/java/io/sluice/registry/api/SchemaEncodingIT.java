@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.deploy.schemas;
+package io.sluice.registry.api;
 
-import static io.sluice.deploy.schemas.EncodingNode.json;
+import static io.sluice.registry.api.EncodingNode.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -53,8 +53,8 @@ class SchemaEncodingIT {
     private int id;
 
     @BeforeAll
-    static void start() {
-        node = new EncodingNode();
+    static void start(@TempDir Path data) throws Exception {
+        node = new EncodingNode(data);
     }
 
     @AfterAll
@@ -116,13 +116,15 @@ class SchemaEncodingIT {
 
     private static List<Record> read(Subscribe what) throws Exception {
         return result(Source.fromPublisher(node.client.subscribe(what))
-                .runWith(Sink.seq(), node.broker.broker().actorSystem()));
+                .runWith(Sink.seq(), node.broker.member(1).node().actorSystem()));
     }
 
     private void produce(List<Record> records) throws Exception {
         RecordSubscriber producer = node.client.produce(Produce.to(topic));
         Source.from(records)
-                .runWith(Sink.fromSubscriber(producer), node.broker.broker().actorSystem());
+                .runWith(
+                        Sink.fromSubscriber(producer),
+                        node.broker.member(1).node().actorSystem());
         result(producer.done());
     }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.deploy.mqtt;
+package io.sluice.mqtt.conformance;
 
-import static io.sluice.deploy.mqtt.MqttSecurityIT.as;
+import static io.sluice.mqtt.conformance.MqttSecurityIT.as;
 import static io.sluice.testing.mqtt.Publish.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -148,8 +148,8 @@ abstract class QuotaCases {
 
     private static double throttled(String quota) {
         return MqttSecurityIT.broker
-                .broker()
-                .metrics()
+                .member(1)
+                .meters()
                 .get("sluice.quota.throttled")
                 .tag("quota", quota)
                 .counter()

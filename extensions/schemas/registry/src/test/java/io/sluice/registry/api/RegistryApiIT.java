@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.deploy.registry;
+package io.sluice.registry.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.kafka.testing.Cluster;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -26,20 +27,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RegistryApiIT {
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
 
+    private static Cluster cluster;
     private static Api api;
 
     @BeforeAll
     static void start(@TempDir Path data) throws Exception {
-        api = new Api(
-                Api.start(
-                        data,
-                        Map.of(
-                                "listener.security.protocol.map", "PLAINTEXT:SASL_PLAINTEXT",
-                                "sasl.enabled.mechanisms", "PLAIN",
-                                "sasl.jaas.config", PLAIN + "user_root=\"pw\" user_app=\"pw\";",
-                                "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-                                "super.users", "User:root")),
-                "root");
+        cluster = Api.start(
+                data,
+                1,
+                Map.of(
+                        "listener.security.protocol.map", "PLAINTEXT:SASL_PLAINTEXT",
+                        "sasl.enabled.mechanisms", "PLAIN",
+                        "sasl.jaas.config", PLAIN + "user_root=\"pw\" user_app=\"pw\";",
+                        "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                        "super.users", "User:root"));
+        api = new Api(cluster.member(1), "root");
         try (Admin admin = Admin.create(Map.of(
                 "bootstrap.servers",
                 api.broker().bootstrap(),
@@ -59,7 +61,7 @@ class RegistryApiIT {
 
     @AfterAll
     static void stop() {
-        api.broker().close();
+        cluster.close();
     }
 
     @Test

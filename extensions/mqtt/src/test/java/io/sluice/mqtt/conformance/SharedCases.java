@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.deploy.mqtt;
+package io.sluice.mqtt.conformance;
 
 import static io.sluice.testing.mqtt.PacketType.PINGREQ;
 import static io.sluice.testing.mqtt.PacketType.PINGRESP;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.deploy.registry;
+package io.sluice.registry.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,18 +9,31 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.sluice.deploy.testing.SluiceBroker;
-import io.sluice.testing.NodeSettings;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.sluice.cluster.share.ShareGroups;
+import io.sluice.http.queue.QueueApi;
+import io.sluice.http.server.HttpProtocol;
+import io.sluice.http.service.HttpApi;
+import io.sluice.kafka.testing.Cluster;
+import io.sluice.registry.Registry;
+import io.sluice.registry.route.RegistryApi;
 import io.sluice.testing.Patience;
+import io.sluice.testing.node.TestNodes;
+import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The registry's API as a dialogue: each line has a request, an arrow, and an error code or a part of the response. */
-record Api(SluiceBroker broker, String user) {
+record Api(Cluster.Member broker, String user) {
     static final ObjectMapper JSON = JsonMapper.builder()
             .enable(JsonReadFeature.ALLOW_SINGLE_QUOTES, JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES)
             .build();
@@ -28,12 +41,31 @@ record Api(SluiceBroker broker, String user) {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    static SluiceBroker start(Path data, Map<String, String> settings) {
-        SluiceBroker.Builder builder =
-                SluiceBroker.builder().dataDirectory(data).config("sluice.http.listen", "127.0.0.1:0");
-        PatientRegistry.apply(builder);
-        NodeSettings.of(settings).forEach(builder::config);
-        return builder.start();
+    /** Nodes that serve Kafka's protocol, HTTP and the registry. */
+    static Cluster start(Path data, int size, Map<String, String> settings) throws IOException {
+        String patience = Long.toString(Patience.WITHIN.toMillis());
+        Map<String, String> all = new HashMap<>(Map.of(
+                "sluice.http.listen",
+                "127.0.0.1:0",
+                "sluice.schemas.timeout.ms",
+                patience,
+                "sluice.validation.timeout.ms",
+                patience));
+        all.putAll(settings);
+        List<HttpApi> apis = List.of(new QueueApi(), new RegistryApi());
+        return new Cluster(data, size, id -> all)
+                .withNodes(options -> options.withServices(List.of(ShareGroups.SERVICE, Registry.SERVICE)))
+                .with(nodes -> nodes.withMeters(() -> new PrometheusMeterRegistry(PrometheusConfig.DEFAULT))
+                        .serving((node, meters) -> TestNodes.Servers.of(
+                                node,
+                                List.of(new HttpProtocol(
+                                        apis, (PrometheusMeterRegistry) meters, InstantSource.system())))))
+                .start();
+    }
+
+    static URI base(Cluster.Member broker) {
+        return URI.create(
+                "http://127.0.0.1:" + broker.address(HttpProtocol.NAME).getPort());
     }
 
     void expect(String dialogue) throws Exception {
@@ -80,9 +112,8 @@ record Api(SluiceBroker broker, String user) {
     }
 
     private HttpRequest.Builder request(String path) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(
-                        broker.http().orElseThrow().resolve(path))
-                .timeout(Patience.WITHIN);
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(base(broker).resolve(path)).timeout(Patience.WITHIN);
         return user == null
                 ? request
                 : request.header(

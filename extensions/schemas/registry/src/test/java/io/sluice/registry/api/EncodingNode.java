@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.deploy.schemas;
+package io.sluice.registry.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -7,36 +7,36 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.client.SluiceClient;
 import io.sluice.cluster.Node;
-import io.sluice.deploy.registry.PatientRegistry;
-import io.sluice.deploy.testing.SluiceBroker;
+import io.sluice.kafka.testing.Cluster;
 import io.sluice.schemas.Json;
-import io.sluice.testing.NodeSettings;
 import io.sluice.testing.Patience;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
 /** A broker that enforces ACLs and has none, so that everybody may do everything. JSON is written with single quotes. */
 final class EncodingNode implements AutoCloseable {
-    final SluiceBroker broker;
+    final Cluster broker;
     final URI base;
     final SluiceClient client;
     final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    EncodingNode() {
-        SluiceBroker.Builder builder = PatientRegistry.apply(SluiceBroker.builder());
-        NodeSettings.of(Map.of(
+    EncodingNode(Path data) throws IOException {
+        broker = Api.start(
+                data,
+                1,
+                Map.of(
                         "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                         "allow.everyone.if.no.acl.found", "true",
-                        "sluice.schemas.decoded.max.bytes", "1000000"))
-                .forEach(builder::config);
-        broker = builder.start();
-        base = broker.http().orElseThrow();
+                        "sluice.schemas.decoded.max.bytes", "1000000"));
+        base = Api.base(broker.member(1));
         client = SluiceClient.connect(base.toString());
     }
 
@@ -67,7 +67,7 @@ final class EncodingNode implements AutoCloseable {
     /** Returns when the partitions have their leader. */
     void createTopic(String name, int partitions, String configs) throws Exception {
         post("/v1/topics", "{'name':'%s','partitions':%d,'configs':{%s}}".formatted(name, partitions, configs), 201);
-        Node node = broker.broker().node();
+        Node node = broker.member(1).node();
         UUID id = node.metadata().topic(name).orElseThrow().id();
         await().until(() -> IntStream.range(0, partitions).allMatch(partition -> node.leader(id, partition) != null));
     }
