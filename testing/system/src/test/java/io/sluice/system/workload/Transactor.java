@@ -79,6 +79,11 @@ final class Transactor implements AutoCloseable {
         try {
             producer.beginTransaction();
             partitions.forEach(partition -> send(partition, writes));
+            if (!inputs.isEmpty()) {
+                // If the producer is fenced while its offsets are queued, their call blocks for
+                // max.block.ms.
+                producer.flush();
+            }
             sendOffsets.accept(producer);
             LockSupport.parkNanos(random.nextBoolean() ? 0 : random.nextLong(OPEN_MAX.toNanos()));
             end();
