@@ -76,16 +76,11 @@ final class ConfigureCommand implements Callable<Integer> {
             settings.putAll(added.changes());
             settings.put(Validation.TABLES, String.join(",", added.names()));
         }
-        Validation validation = Validation.of(connector.client(), settings);
-        if (!validation.report(output)) {
+        if (!Validation.of(connector.client(), settings).report(output)) {
             return CommandFailure.FAILED;
-        } else if (!tables.isEmpty() && !validation.hasCheckedDatabase()) {
-            throw CommandFailure.failed(
-                    "--add-tables: the node has an older build, which takes no snapshot; upgrade it");
         }
-        JsonNode before = connector.status();
+        String state = Connector.state(connector.status());
         JsonNode changed = connector.call("PATCH", "/config", changes);
-        String state = Connector.state(before);
         if (state.equals(Connector.PAUSED) || state.equals(Connector.STOPPED)) {
             output.say("changed " + name + "; sluice connect resume starts it");
         } else {
@@ -93,7 +88,6 @@ final class ConfigureCommand implements Callable<Integer> {
                 // The settings select the tables already, and a task publishes them when it starts.
                 connector.call("POST", "/restart?includeTasks=true", null);
             }
-            connector.awaitRestartOnOlderNodes(before, output::warn);
             output.say("changed " + name + ": " + plural(connector.awaitRunning("was changed"), "task") + " running");
         }
         output.printedJson(ordered("name", name, "config", changed.path("config")));

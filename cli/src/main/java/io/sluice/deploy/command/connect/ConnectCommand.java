@@ -162,12 +162,11 @@ public final class ConnectCommand {
             throws Exception {
         Connector connector = new Connector(options.client(), name);
         connector.require();
-        JsonNode before = connector.status();
-        if (List.of(Connector.PAUSED, Connector.STOPPED).contains(Connector.state(before))) {
-            throw CommandFailure.failed(name + " is " + Connector.state(before) + "; sluice connect resume starts it");
+        String state = Connector.state(connector.status());
+        if (List.of(Connector.PAUSED, Connector.STOPPED).contains(state)) {
+            throw CommandFailure.failed(name + " is " + state + "; sluice connect resume starts it");
         }
         connector.call("POST", "/restart?includeTasks=true", null);
-        connector.awaitRestartOnOlderNodes(before, output::warn);
         reportRunning(output, "restarted", connector);
     }
 

@@ -5,12 +5,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.sluice.deploy.command.CommandFailure;
 import io.sluice.deploy.command.TypingError;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** One connector of a cluster. Connect answers a change before it has happened, so the methods here wait for its effect. */
@@ -20,10 +18,6 @@ record Connector(ConnectClient client, String name) {
     static final String PAUSED = "PAUSED";
     static final String STOPPED = "STOPPED";
     private static final String FAILED = "FAILED";
-    private static final String PENDING = "pending";
-
-    /** Older nodes don't tell whether a change is pending. Their tasks get this long to show another state. */
-    private static final Duration RESTART_NOTICED = Duration.ofSeconds(3);
 
     /** Its entry in the overview, which starts no worker. */
     Optional<JsonNode> find() {
@@ -86,18 +80,6 @@ record Connector(ConnectClient client, String name) {
         }
     }
 
-    /** Only a cluster with an older node needs this between a change and {@link #awaitRunning}. */
-    void awaitRestartOnOlderNodes(JsonNode before, Consumer<String> warn) {
-        if (require().path(PENDING).isBoolean()) {
-            return;
-        }
-        warn.accept("a node has an older build, which does not tell when tasks have started again;"
-                + " check the result with sluice connect list");
-        long deadline = System.nanoTime() + RESTART_NOTICED.toNanos();
-        client.await(() ->
-                System.nanoTime() - deadline > 0 || !status().path("tasks").equals(before.path("tasks")));
-    }
-
     /**
      * Returns the number of its tasks when all of them run, and fails with the root cause if one has failed. While
      * a change is pending, the states are those of the old tasks and don't count.
@@ -108,7 +90,7 @@ record Connector(ConnectClient client, String name) {
         JsonNode[] last = new JsonNode[1];
         boolean hasSettled = client.await(() -> {
             last[0] = find().orElse(MissingNode.getInstance());
-            return !last[0].path(PENDING).asBoolean() && (hasFailed(last[0]) || isRunning(last[0]));
+            return !last[0].path("pending").asBoolean() && (hasFailed(last[0]) || isRunning(last[0]));
         });
         if (!hasSettled) {
             throw late(done + ", but its tasks have not started");

@@ -15,10 +15,8 @@ import java.util.stream.Stream;
  * without the names of the settings.
  *
  * @param tableList the checked tables as a {@code table.include.list}, if the source should store them
- * @param hasCheckedDatabase false for other connectors than Debezium's, and if an older worker was not asked to
  */
-record Validation(
-        List<String> problems, List<String> warnings, Optional<String> tableList, boolean hasCheckedDatabase) {
+record Validation(List<String> problems, List<String> warnings, Optional<String> tableList) {
     /** Only for validation: the worker then also refuses a Debezium source that is harmless, but would not work. */
     static final String CHECK = "sluice.check";
 
@@ -53,8 +51,7 @@ record Validation(
         return new Validation(
                 List.copyOf(lines),
                 recommended(result, CHECK).map(Validation::oneLine).toList(),
-                recommended(result, TABLES).findFirst(),
-                values(result, CHECK).findAny().isPresent());
+                recommended(result, TABLES).findFirst());
     }
 
     /** Prints the problems, or else the warnings, and tells whether the settings can be stored. */
@@ -63,15 +60,11 @@ record Validation(
         return problems.isEmpty();
     }
 
-    private static Stream<JsonNode> values(JsonNode result, String setting) {
+    private static Stream<String> recommended(JsonNode result, String setting) {
         return result.path("configs")
                 .valueStream()
                 .map(config -> config.path("value"))
-                .filter(value -> value.path("name").asText().equals(setting));
-    }
-
-    private static Stream<String> recommended(JsonNode result, String setting) {
-        return values(result, setting)
+                .filter(value -> value.path("name").asText().equals(setting))
                 .flatMap(value -> value.path("recommended_values").valueStream())
                 .map(JsonNode::asText);
     }

@@ -23,14 +23,13 @@ import picocli.CommandLine;
 /** The node shows the old task until a command has seen several times that the change is pending. */
 class PendingChangeTest {
     private static final String OVERVIEW =
-            "{'connectors': [{'name': 'shop', %1$s 'state': '%2$s', 'error': '%3$s', 'tasks': [{'state': '%2$s'}]}]}";
+            "{'connectors': [{'name': 'shop', 'pending': %1$s, 'state': '%2$s', 'error': '%3$s', 'tasks': [{'state': '%2$s'}]}]}";
     private static final String STATUS = "{'connector': {'state': 'RUNNING'}, 'tasks': [{'state': '%s'}]}";
 
     private final AtomicInteger pendingLooks = new AtomicInteger(4);
     private final StringWriter printed = new StringWriter();
     private volatile String oldState = "RUNNING";
     private volatile String newState = "FAILED";
-    private volatile boolean isOlderNode;
     private volatile boolean isChanged;
     private HttpServer server;
 
@@ -75,24 +74,12 @@ class PendingChangeTest {
         assertThat(exitCode).isZero();
     }
 
-    @Test
-    void withAnOlderNodeTheCommandWarnsAndReportsWhatItSees() {
-        isOlderNode = true;
-        pendingLooks.set(0);
-
-        int exitCode = run("restart shop");
-
-        assertThat(printed.toString()).contains("a node has an older build", "will be retried: new cause");
-        assertThat(exitCode).isEqualTo(CommandFailure.FAILED);
-    }
-
     private String answer(String method, String path) {
         boolean isOld = !isChanged || pendingLooks.get() > 0;
         String state = isOld ? oldState : newState;
         if (path.equals(Connector.OVERVIEW)) {
             boolean isPending = isChanged && pendingLooks.getAndDecrement() > 0;
-            return OVERVIEW.formatted(
-                    isOlderNode ? "" : "'pending': " + isPending + ",", state, isOld ? "old cause" : "new cause");
+            return OVERVIEW.formatted(isPending, state, isOld ? "old cause" : "new cause");
         } else if (path.endsWith("/status")) {
             return STATUS.formatted(state);
         } else if (!method.equals("GET") && !path.endsWith("/validate")) {

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 
 /**
- * What one node knows about connectors. Nodes send it to each other, so a member may be missing.
+ * What one node knows about connectors. A node whose worker does not answer leaves out most members.
  *
  * <pre>
  *   {"restarts": {CONNECTOR: 2},

@@ -17,12 +17,9 @@ final class Starts {
 
     private final Map<Job, JsonNode> starts = new HashMap<>();
     private final Function<JsonNode, Integer> nodeOfState;
-    private final boolean hasOlderWorker;
 
     Starts(Map<Integer, JsonNode> reports, Function<JsonNode, Integer> nodeOfState) {
         this.nodeOfState = nodeOfState;
-        this.hasOlderWorker =
-                reports.values().stream().anyMatch(report -> report.has("statuses") && !report.has("starts"));
         reports.forEach((node, report) -> {
             for (JsonNode start : report.path("starts")) {
                 starts.put(
@@ -35,11 +32,8 @@ final class Starts {
         });
     }
 
-    /** Whether the status may still be that from before the last change or restart. Null if a worker can't tell. */
-    Boolean isPending(StoredConnector connector, JsonNode status) {
-        if (hasOlderWorker) {
-            return null;
-        }
+    /** Whether the status may still be that from before the last change or restart. */
+    boolean isPending(StoredConnector connector, JsonNode status) {
         return connector.targetState().equals("STARTED") && !hasStarted(connector.name(), connector.changes(), status);
     }
 

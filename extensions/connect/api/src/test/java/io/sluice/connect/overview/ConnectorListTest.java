@@ -45,7 +45,7 @@ class ConnectorListTest {
 
         assertThat(entry(reports, true)).isEqualTo(json("""
                 {'name': 'shop', 'class': 'Sink', 'direction': 'sink', 'mirror': null, 'state': 'FAILED', 'node': 2,
-                 'pending': null, 'records': 12, 'lag': null, 'ageMs': 40, 'restarts': 3, 'error': 'B: no', 'tasks': [
+                 'pending': false, 'records': 12, 'lag': null, 'ageMs': 40, 'restarts': 3, 'error': 'B: no', 'tasks': [
                   {'id': 0, 'state': 'RUNNING', 'node': 1, 'records': 5, 'error': null},
                   {'id': 1, 'state': 'FAILED', 'node': 2, 'records': 7, 'error': 'B: no'},
                   {'id': 2, 'state': 'UNASSIGNED', 'node': null, 'records': null, 'error': null}]}"""));

@@ -19,9 +19,9 @@ class HealthMembersTest {
     private static ObjectNode entry(String members, boolean showsErrors, boolean mayRead) throws IOException {
         String report = "{'health': [{'connector': 'a', " + members + "}]}";
         JsonNode node = Json.MAPPER.readTree(report.replace('\'', '"'));
-        JsonNode ofOlderBuild = Json.MAPPER.createObjectNode();
+        JsonNode withoutWorker = Json.MAPPER.createObjectNode();
         ObjectNode entry = Json.MAPPER.createObjectNode().put("name", "a");
-        new HealthMembers(List.of(node, node, ofOlderBuild), 100, showsErrors)
+        new HealthMembers(List.of(node, node, withoutWorker), 100, showsErrors)
                 .addTo(
                         entry,
                         List.of(new Refusals("stock", "pears", Map.of(new RefusalKind("", "check"), 2L))),
