@@ -104,7 +104,7 @@ record MirrorConnectors(ConnectClient client, String name) {
         return client.find(offsets()).isPresent();
     }
 
-    /** Older workers do not note transformations in the positions. */
+    /** Positions that an earlier build has stored do not note transformations. */
     private boolean transforms() {
         return !client.get(records() + "/config").path("transforms").asText().isBlank();
     }

@@ -206,7 +206,7 @@ class TwoDataCentresIT {
                         .lines())
                 .anyMatch(line -> line.contains("groups with members in the source: counter"));
         counter.leave();
-        // A worker of the previous version lacks the class.
+        // The settings of tasks are stored, so they must not name an internal class.
         assertThat(westNode.get("/connect/connectors/apps.offsets/tasks").ok().toString())
                 .contains("counter")
                 .doesNotContain("CheckpointAdmin");

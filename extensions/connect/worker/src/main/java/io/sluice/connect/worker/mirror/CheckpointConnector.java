@@ -8,7 +8,7 @@ import org.apache.kafka.connect.mirror.MirrorCheckpointTask;
 
 /**
  * Runs in place of MirrorMaker's connector for offsets, and gives it a {@link CheckpointAdmin}. No stored setting names
- * these classes, so existing mirrors get them too, and older workers can still run a mirror during an upgrade.
+ * these classes, so stored mirrors get them too, and do not depend on their names.
  */
 public final class CheckpointConnector extends MirrorCheckpointConnector {
     /** Runs in place of the connector's task. */

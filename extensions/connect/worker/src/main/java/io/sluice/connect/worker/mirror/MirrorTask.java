@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
  * Runs MirrorMaker's task, which knows topics only by name, and adds their ids to each {@link Position}. It leaves out
  * a topic that was created again in either cluster, and goes on with the others.
  *
- * <p>The worker puts it in the place of MirrorMaker's task. No setting names it, so stored mirrors get it too, and
- * older workers can still run them. It changes nothing for connectors that are not from {@code sluice mirror create}.
+ * <p>The worker puts it in the place of MirrorMaker's task. No setting names it, so stored mirrors get it too.
+ * It changes nothing for connectors that are not from {@code sluice mirror create}.
  */
 public final class MirrorTask extends SourceTask {
     private static final Logger LOG = LoggerFactory.getLogger(MirrorTask.class);
