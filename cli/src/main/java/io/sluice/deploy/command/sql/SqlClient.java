@@ -96,12 +96,6 @@ final class SqlClient extends NodeClient {
                 : BodySubscribers.ofString(UTF_8);
     }
 
-    /** After an older node's 503 a statement may have had its effect, so it is never sent twice. */
-    @Override
-    protected boolean isRetriable(HttpResponse<String> response) {
-        return false;
-    }
-
     @Override
     protected JsonNode result(HttpResponse<String> response) {
         if (response.statusCode() >= 400 && response.statusCode() != 401) {

@@ -158,7 +158,7 @@ class SqlCommandTest {
 
     @Test
     void aStatementThatMayHaveRunIsNotRepeated() {
-        node.answer(503, "{\"detail\": \"Not confirmed.\"}");
+        node.answer(504, "{\"detail\": \"Not confirmed.\"}");
         node.done("inserted");
 
         Said said = sql("INSERT INTO t VALUES (1)");
