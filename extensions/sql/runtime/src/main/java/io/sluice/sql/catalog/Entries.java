@@ -30,7 +30,7 @@ import org.apache.kafka.common.utils.Utils;
  *   status/JOB    a note: its {@link QueryStatus}
  * </pre>
  *
- * <p>Notes define nothing, and do not count for the size of the catalog. Earlier releases ignore them.
+ * <p>Notes define nothing, and do not count for the size of the catalog.
  */
 public final class Entries {
     public static final String SOURCE = "source/";

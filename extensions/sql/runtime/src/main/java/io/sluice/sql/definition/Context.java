@@ -22,8 +22,7 @@ public record Context(
     }
 
     Plan plan(Query query, Purpose purpose, OptionalLong idleTimeout) {
-        Plan plan = new QueryPlanner(
-                        query, purpose, catalog.sourcesByName(), topics, settings(purpose), limits, warnings)
+        Plan plan = new QueryPlanner(query, purpose, catalog.sourcesByName(), topics, settings, limits, warnings)
                 .plan(idleTimeout);
         if (!new Lineage(catalog).hidingVersions(plan).isEmpty()) {
             warnings.accept("A joined table comes from a query with a cache, which leaves out versions of its rows. "
@@ -31,16 +30,6 @@ public record Context(
                     + "To join with every version, create the table after SET 'cache.max.bytes.buffering' = '0'");
         }
         return plan;
-    }
-
-    /** Nodes of an earlier release may run a partitioned plan, and cannot read it with a setting that they do not know. */
-    private Settings settings(Purpose purpose) {
-        Settings.Setting idle = Settings.Setting.IDLE_MS;
-        if (purpose != Purpose.PARTITIONED || settings.get(idle).isEmpty()) {
-            return settings;
-        }
-        warnings.accept("The setting " + idle.key() + " has no effect on a query that an earlier release has planned");
-        return settings.without(idle.key());
     }
 
     boolean asWritten() {

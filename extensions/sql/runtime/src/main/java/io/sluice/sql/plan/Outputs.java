@@ -2,6 +2,7 @@
 package io.sluice.sql.plan;
 
 import io.sluice.sql.Name;
+import io.sluice.sql.Settings.Setting;
 import io.sluice.sql.SqlException;
 import io.sluice.sql.expression.ExpressionCompiler;
 import io.sluice.sql.plan.SelectList.Selection;
@@ -54,7 +55,13 @@ record Outputs(Checker checker, Purpose purpose, Flow flow) {
             checkPersistent(outputs, selections);
             outputs.sort(Comparator.comparingInt(output -> output.keyPart().orElse(Integer.MAX_VALUE)));
         }
-        return new Plan(flow.step(), outputs, checker.settings(), checker.merged());
+        Plan plan = new Plan(flow.step(), outputs, checker.settings(), checker.merged());
+        if (plan.isPartitioned() && plan.settings().get(Setting.IDLE_MS).isPresent()) {
+            checker.warnings()
+                    .accept("The setting " + Setting.IDLE_MS.key()
+                            + " has no effect on a query that an earlier release has planned");
+        }
+        return plan;
     }
 
     private Map<Expression, Integer> keyParts(List<Selection> selections) {

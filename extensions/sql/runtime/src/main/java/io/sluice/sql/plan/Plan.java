@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.plan;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.sluice.sql.Name;
 import io.sluice.sql.Settings;
 import io.sluice.sql.source.Source;
@@ -21,13 +20,9 @@ import java.util.stream.Stream;
 /**
  * What a query computes, with the settings under which it was planned.
  *
- * @param merged false in the plans of earlier releases. It is then not stored, so that these can still read them
+ * @param merged false in the plans that earlier releases have stored, and in their replacements
  */
-public record Plan(
-        Step root,
-        List<Output> outputs,
-        Settings settings,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean merged) {
+public record Plan(Step root, List<Output> outputs, Settings settings, boolean merged) {
     /** Whether it has state in a task for each partition. Every other plan runs as one task, which merges its sources. */
     public boolean isPartitioned() {
         return !merged && hasStore();

@@ -27,7 +27,7 @@ final class Members {
 
     Members(Clients clients) {
         this.clients = clients;
-        this.self = Placement.member(clients.connection().nodeId());
+        this.self = "node-" + clients.connection().nodeId();
     }
 
     String self() {

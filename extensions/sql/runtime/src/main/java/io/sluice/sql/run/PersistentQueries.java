@@ -32,8 +32,7 @@ public final class PersistentQueries {
         this.resources = resources;
         this.catalog = catalog;
         this.members = new Members(resources.clients());
-        this.statuses =
-                new Statuses(members.self(), catalog, resources.clients().engine());
+        this.statuses = new Statuses(members.self(), catalog);
     }
 
     public void reconcile() {
@@ -69,14 +68,12 @@ public final class PersistentQueries {
         return alive.isEmpty() || placed(query).contains(members.self());
     }
 
-    /** The runs about which other processes learn from this one. */
+    /** The runs about which other processes learn from this one, because it is the first of their processes. */
     private List<Run> published() {
         return runs.values().stream()
                 .filter(run -> {
                     List<String> placed = placed(run.query());
-                    return !run.isEnding()
-                            && placed.size() < alive.size()
-                            && Statuses.publisher(placed).equals(Optional.of(members.self()));
+                    return !run.isEnding() && placed.size() < alive.size() && placed.indexOf(members.self()) == 0;
                 })
                 .toList();
     }
@@ -103,7 +100,7 @@ public final class PersistentQueries {
         if (query.paused()) {
             return new Status(query.reason().isPresent() ? "stopped" : "paused", query.reason());
         }
-        return isHere(query) ? run(query).map(Run::status).orElse(Status.STARTING) : statuses.of(query, placed(query));
+        return isHere(query) ? run(query).map(Run::status).orElse(Status.STARTING) : statuses.of(query, placed(query).get(0));
     }
 
     /** Those of a partitioned query cover only this process. */

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Which processes run a query. */
 class PlacementTest {
     private static final List<String> SIX =
-            IntStream.rangeClosed(1, 6).mapToObj(Placement::member).toList();
+            IntStream.rangeClosed(1, 6).mapToObj(node -> "node-" + node).toList();
     private static final Plan MERGED = plan("SELECT k, COUNT(*) AS n FROM s GROUP BY k", true);
     private static final Plan PARTITIONED = plan("SELECT k, COUNT(*) AS n FROM s GROUP BY k", false);
     private static final Plan STORED_FILTER = plan("SELECT k FROM s", false);
@@ -32,24 +32,10 @@ class PlacementTest {
     }
 
     @Test
-    void aMergedPlanRunsOnOneProcessThatCanReadIt() {
-        List<String> members = List.of("node-1", "node-2", "node-3", SIX.get(3), SIX.get(4));
-
-        assertThat(LongStream.rangeClosed(1, 100)
-                        .mapToObj(query -> Placement.of(query, MERGED, members))
-                        .distinct())
-                .containsExactlyInAnyOrder(List.of(SIX.get(3)), List.of(SIX.get(4)));
-    }
-
-    @Test
-    void aStoredFilterStaysWithAnEarlierReleaseWhileThatRunsIt() {
-        List<String> members = List.of("node-1", SIX.get(1), SIX.get(2), SIX.get(3));
-        for (long query = 1; query <= 100; query++) {
-            List<String> three = Placement.of(query, PARTITIONED, members);
-
-            assertThat(Placement.of(query, STORED_FILTER, members))
-                    .containsExactly(three.contains("node-1") ? "node-1" : three.get(0));
-        }
+    void onlyAStoredPlanWithStateRunsOnSeveralProcesses() {
+        assertThat(Placement.of(1, MERGED, SIX)).hasSize(1);
+        assertThat(Placement.of(1, STORED_FILTER, SIX)).hasSize(1);
+        assertThat(Placement.of(1, PARTITIONED, SIX)).hasSize(3);
     }
 
     @Test
