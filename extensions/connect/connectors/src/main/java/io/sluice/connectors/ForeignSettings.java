@@ -15,22 +15,23 @@ public final class ForeignSettings {
     public record Limit(String name, String accepted, String reason) {}
 
     private final Map<String, Object> values;
+    private final boolean ignoresAll;
     private final Set<String> ignored = new TreeSet<>();
 
     public ForeignSettings(Settings settings) {
         values = settings.originals();
+        ignoresAll = !settings.rules().readsForeignSettings();
     }
 
     public boolean isConfluent() {
+        return isConfluent(values);
+    }
+
+    static boolean isConfluent(Map<String, ?> values) {
         return String.valueOf(values.get("connector.class")).strip().startsWith("io.confluent.");
     }
 
-    /** Whether a build that ignored these settings has stored the connector. The node marks newer ones. */
-    public boolean isLegacy() {
-        return values.containsKey("sluice.user") && !values.containsKey("sluice.strict") && !isConfluent();
-    }
-
-    /** The settings of a legacy connector that were asked for so far. */
+    /** The settings that were asked for so far, if the sink ignores them. */
     public Set<String> ignored() {
         return ignored;
     }
@@ -51,7 +52,7 @@ public final class ForeignSettings {
             if (value.isEmpty()) {
                 continue;
             }
-            if (isLegacy()) {
+            if (ignoresAll) {
                 ignored.add(name);
             } else if (found.isEmpty() || found.equals(value)) {
                 found = value;

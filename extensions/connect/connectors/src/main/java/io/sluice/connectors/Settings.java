@@ -20,8 +20,11 @@ public final class Settings extends AbstractConfig {
 
     private static final long DEFAULT_RETRY_TIMEOUT_MS = 60_000;
 
+    private final SinkRules rules;
+
     public Settings(ConfigDef definition, Map<String, String> values) {
         super(definition, values, false);
+        rules = SinkRules.of(values);
     }
 
     /** Defines the settings that every connector has. */
@@ -61,6 +64,10 @@ public final class Settings extends AbstractConfig {
     /** The version of all connectors in this jar. "undefined" is Connect's word for none. */
     public static String version() {
         return Objects.requireNonNullElse(Settings.class.getPackage().getImplementationVersion(), "undefined");
+    }
+
+    public SinkRules rules() {
+        return rules;
     }
 
     public String connectorName() {

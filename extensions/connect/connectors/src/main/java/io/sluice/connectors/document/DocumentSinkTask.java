@@ -3,7 +3,6 @@ package io.sluice.connectors.document;
 
 import io.sluice.connectors.Change;
 import io.sluice.connectors.Flattening;
-import io.sluice.connectors.ForeignSettings;
 import io.sluice.connectors.OldRow;
 import io.sluice.connectors.Settings;
 import io.sluice.connectors.SourceTable;
@@ -60,7 +59,7 @@ public abstract class DocumentSinkTask extends RedeliveringTask {
     @Override
     protected final void start(Settings settings) {
         waits = settings.text(DocumentSinkConnector.MISMATCH).equals("wait");
-        waitsForTypes = !new ForeignSettings(settings).isLegacy()
+        waitsForTypes = settings.rules().waitsForTypesByDefault()
                 || settings.originals().containsKey(DocumentSinkConnector.MISMATCH);
         flattening = Flattening.of(settings.originals());
         NoteStore store = connect(settings);

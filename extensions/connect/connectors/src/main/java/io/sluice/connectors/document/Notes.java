@@ -4,7 +4,6 @@ package io.sluice.connectors.document;
 import static java.util.stream.Collectors.joining;
 
 import io.sluice.connectors.Change;
-import io.sluice.connectors.ForeignSettings;
 import io.sluice.connectors.Messages;
 import io.sluice.connectors.Refusal;
 import io.sluice.connectors.Settings;
@@ -29,7 +28,7 @@ public final class Notes {
 
     private final NoteStore store;
     private final String connector;
-    private final boolean legacy;
+    private final boolean keepsSourcesApart;
     private final boolean mergesAll;
     private final BiConsumer<String, String> notices;
     private final Set<SourceTable> claimed = new HashSet<>();
@@ -47,7 +46,7 @@ public final class Notes {
         this.store = store;
         this.notices = notices;
         connector = connector(settings);
-        legacy = new ForeignSettings(settings).isLegacy();
+        keepsSourcesApart = settings.rules().keepsSourcesApart();
         mergesAll = settings.getBoolean(DocumentSinkConnector.MERGE);
     }
 
@@ -165,7 +164,7 @@ public final class Notes {
                     .collect(joining(" and "));
             String line = "Both " + both + " lead to " + target + ", where their documents can overwrite each other. "
                     + (rival.shares("topic", own) ? "Give each its own topic" : remedy) + ", or set merge.enabled=true";
-            if (!legacy) {
+            if (keepsSourcesApart) {
                 throw new TableProblem(line);
             }
             warn(line);

@@ -63,7 +63,9 @@ final class Server {
                 .distinct()
                 .toList();
         address = addresses.get(0);
-        user = given.isLegacy() ? settings.user() : given.text(Settings.USER, "connection.username");
+        user = settings.rules().readsForeignSettings()
+                ? given.text(Settings.USER, "connection.username")
+                : settings.user();
         password = settings.password();
         compresses = given.flag("connection.compression", false);
         bulkTimeout = timeout(given, "read.timeout.ms", BULK_TIMEOUT);

@@ -227,8 +227,8 @@ public final class JdbcSinkTask extends RedeliveringTask {
         if (database == null || !database.isAlive()) {
             stop();
             database = Database.connect(settings);
-            warnings.open(database, options.legacy);
-            var routes = new Routes(database, offsets.connector(), options.legacy);
+            warnings.open(database, !options.rules.needsOwnTables());
+            var routes = new Routes(database, offsets.connector(), !options.rules.needsOwnTables());
             notice(
                     "routes",
                     routes.isAvailable()

@@ -5,6 +5,7 @@ import io.sluice.connectors.Change;
 import io.sluice.connectors.Flattening;
 import io.sluice.connectors.ForeignSettings;
 import io.sluice.connectors.Settings;
+import io.sluice.connectors.SinkRules;
 import io.sluice.connectors.SourceTable;
 import io.sluice.connectors.WrongSetting;
 import io.sluice.connectors.jdbc.Write.Action;
@@ -27,7 +28,7 @@ final class Options {
     /** INSERT, UPSERT or UPDATE. */
     final Action mode;
 
-    final boolean legacy;
+    final SinkRules rules;
     final boolean creates;
     final boolean truncates;
     final boolean altersOwnTables;
@@ -44,7 +45,7 @@ final class Options {
         var given = new ForeignSettings(settings);
         boolean confluent = given.isConfluent();
         given.refuseUnsupported(OtherSinks.LIMITS);
-        legacy = given.isLegacy();
+        rules = settings.rules();
         names = new TableNames(settings, given);
         projection = new Projection(given);
         flattening = Flattening.of(settings.originals());
@@ -59,12 +60,14 @@ final class Options {
         creates = given.flag("auto.create", evolves);
         altersOwnTables = given.flag("auto.evolve", evolves);
         addsToAnyTable = given.flag("auto.evolve", evolution.equals("basic"));
-        truncates = legacy
-                ? Boolean.parseBoolean(
-                        String.valueOf(settings.originals().get(TRUNCATE)).strip())
-                : given.flag(TRUNCATE, !confluent && projection.deletes());
+        truncates = rules.truncatesByDefault()
+                ? given.flag(TRUNCATE, !confluent && projection.deletes())
+                : Boolean.parseBoolean(
+                        String.valueOf(settings.originals().get(TRUNCATE)).strip());
         waitsForColumns = !settings.text(MISMATCH).equals("refuse");
-        waitsForTypes = legacy ? settings.text(MISMATCH).equals("wait") : waitsForColumns;
+        waitsForTypes = rules.waitsForTypesByDefault()
+                ? waitsForColumns
+                : settings.text(MISMATCH).equals("wait");
         batchSize = Math.max(1, given.number(Integer.MAX_VALUE, "batch.size"));
         retryTimeoutMs = retryTimeoutMs(settings, given);
         ignored = given.ignored();

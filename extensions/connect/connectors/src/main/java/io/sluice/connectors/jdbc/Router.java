@@ -43,7 +43,7 @@ record Router(Database database, Options options, Routes routes, Warnings warnin
             return null;
         } else if (tombstone) {
             return options.names.merges()
-                            || options.legacy
+                            || !options.rules.keepsSourcesApart()
                             || routes.rival(named, table).isEmpty()
                     ? table
                     : null;
@@ -68,14 +68,14 @@ record Router(Database database, Options options, Routes routes, Warnings warnin
     private TableName claim(SourceTable source, TableName table) throws SQLException {
         database.lock(table);
         Optional<Route> rival = options.names.merges() ? Optional.empty() : routes.rival(source, table);
-        if (rival.isEmpty() || options.legacy) {
+        if (rival.isEmpty() || !options.rules.keepsSourcesApart()) {
             routes.add(source, table);
         }
         database.commitAndUnlock();
         if (rival.isPresent()) {
             String line = "Both " + rival.get().source() + " and " + source + " lead to the table " + table
                     + ", where their rows can overwrite each other. ";
-            if (!options.legacy) {
+            if (options.rules.keepsSourcesApart()) {
                 throw new TableProblem(line + "Give each its own table, as with"
                         + " table.name.format=${source.schema}_${source.table}, or set \"table\" to merge them");
             }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * The table {@code sluice_tables}, which says for each source where its rows go, and which fields they had last. All
- * tasks share it, and it outlives them. A legacy connector that may not use it goes on without.
+ * tasks share it, and it outlives them. If it is optional, a sink that may not use it goes on without.
  */
 final class Routes {
     private static final String TABLE = "sluice_tables";

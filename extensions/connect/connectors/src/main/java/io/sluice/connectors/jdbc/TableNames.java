@@ -20,7 +20,7 @@ final class TableNames {
     private final boolean merges;
     private final boolean underscores;
     private final boolean lowerCase;
-    private final boolean legacy;
+    private final boolean followsSources;
     private final boolean usesSchemas;
 
     TableNames(Settings settings, ForeignSettings given) {
@@ -39,7 +39,7 @@ final class TableNames {
         boolean quotes =
                 given.choice("always|never", "always", "quote.sql.identifiers").equals("always");
         lowerCase = !given.flag("quote.identifiers", quotes) && postgres;
-        legacy = given.isLegacy();
+        followsSources = settings.rules().namesTablesAfterSources();
         // In MySQL the source's schema is a database, and on the same server that would be the source itself.
         usesSchemas = postgres
                 && !settings.url().contains("currentSchema=")
@@ -66,7 +66,7 @@ final class TableNames {
         if (!format.isEmpty()) {
             String name = underscores ? topic.replace('.', '_') : topic;
             return List.of(formatted(Map.of("topic", name, "source.schema", schema, "source.table", table), catalog));
-        } else if (legacy || !endsWith(topic, table)) {
+        } else if (!followsSources || !endsWith(topic, table)) {
             return List.of(new TableName(null, fold(end)));
         }
         var plain = new TableName(null, fold(table));
@@ -79,7 +79,9 @@ final class TableNames {
         String name =
                 PLACEHOLDER.matcher(format).replaceAll(found -> Matcher.quoteReplacement(values.get(found.group(1))));
         TableName parsed = TableName.parse(fold(name));
-        return !legacy && catalog.equals(parsed.schema()) && parsed.table().contains(".")
+        return followsSources
+                        && catalog.equals(parsed.schema())
+                        && parsed.table().contains(".")
                 ? TableName.parse(parsed.table())
                 : parsed;
     }

@@ -226,7 +226,7 @@ final class Tables {
             return Options.TRUNCATE + " is not true";
         } else if (!routes.others(source, table.name()).isEmpty()) {
             return "it also has rows of another source";
-        } else if (options.legacy && mayHaveUnknownSource(source)) {
+        } else if (!options.rules.knowsAllSources() && mayHaveUnknownSource(source)) {
             return "it may have rows of a source that sluice_tables lacks";
         }
         return topics.hasOnePartition(source.topic()) ? null : "partitions have no common order";

@@ -11,7 +11,6 @@ import com.mongodb.client.MongoCollection;
 import com.mongodb.client.model.Filters;
 import io.sluice.connectors.Batch;
 import io.sluice.connectors.Change;
-import io.sluice.connectors.ForeignSettings;
 import io.sluice.connectors.Refusal;
 import io.sluice.connectors.Settings;
 import io.sluice.connectors.SourceTable;
@@ -54,7 +53,6 @@ public final class MongoSinkTask extends DocumentSinkTask {
     private final Map<String, Boolean> collated = new HashMap<>();
     private Settings settings;
     private Mongo mongo;
-    private boolean legacy;
     private boolean merges;
     private boolean truncates;
 
@@ -66,10 +64,11 @@ public final class MongoSinkTask extends DocumentSinkTask {
     @Override
     protected NoteStore connect(Settings settings) {
         this.settings = settings;
-        legacy = new ForeignSettings(settings).isLegacy();
         merges = !settings.text(Mongo.COLLECTION).isEmpty()
                 && !settings.text(Mongo.COLLECTION).contains(TOPIC);
-        truncates = Objects.requireNonNullElse(settings.getBoolean(MongoSinkConnector.TRUNCATE), !legacy);
+        truncates = Objects.requireNonNullElse(
+                settings.getBoolean(MongoSinkConnector.TRUNCATE),
+                settings.rules().truncatesByDefault());
         mongo = Mongo.open(settings);
         return new NoteCollection(mongo);
     }
@@ -190,7 +189,7 @@ public final class MongoSinkTask extends DocumentSinkTask {
 
     /** Two keys within a millisecond would be one id. A stored connector must still find the ids that it has written. */
     private Change withExactKey(Change change) {
-        return legacy || !Documents.losesPrecision(change.key())
+        return !settings.rules().hasExactIds() || !Documents.losesPrecision(change.key())
                 ? change
                 : new Change(
                         change.record(),
@@ -208,7 +207,7 @@ public final class MongoSinkTask extends DocumentSinkTask {
             obstacle = "truncate.enabled is not true";
         } else if (!new TopicIds(settings).hasOnePartition(source.topic())) {
             obstacle = "partitions have no common order";
-        } else if ((legacy && mayHaveOtherTopic(source, collection))
+        } else if ((!settings.rules().knowsAllSources() && mayHaveOtherTopic(source, collection))
                 || !Truncation.run(documents(collection), () -> notes().isOnlySource(source, collection))) {
             obstacle = "it may also have documents of another source";
         } else {

@@ -3,9 +3,9 @@ package io.sluice.connectors.redelivery;
 
 import io.sluice.connectors.BatchSinkTask;
 import io.sluice.connectors.Change;
-import io.sluice.connectors.ForeignSettings;
 import io.sluice.connectors.Refusal;
 import io.sluice.connectors.Settings;
+import io.sluice.connectors.SinkRules;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -79,9 +79,9 @@ public abstract class RedeliveringTask extends BatchSinkTask {
         var progress = new Progress(checkpoint);
         try (var reader = new TopicReader(clients.apply("consumer"), settings.get("name"), progress::report);
                 var letters = new DeadLetters(settings, reader, clients, redaction)) {
-            // An earlier build has not recorded which topics share a table.
-            boolean legacy = new ForeignSettings(new Settings(definition(), settings)).isLegacy();
-            Set<String> topics = legacy ? reader.topicsOf(settings) : Set.of();
+            // A sink that does not know all its sources can't tell which topics share a table.
+            SinkRules rules = new Settings(definition(), settings).rules();
+            Set<String> topics = rules.knowsAllSources() ? Set.of() : reader.topicsOf(settings);
             new Redelivery(this, conversion, reader, letters, progress).run(settings, topics, force);
         } finally {
             stop();
