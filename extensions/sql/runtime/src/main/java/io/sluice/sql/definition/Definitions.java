@@ -83,14 +83,9 @@ public final class Definitions {
         Statement.Target target = statement.target();
         With with = With.ofSink(target.properties());
         Optional<PersistentQuery> replaced = definingQuery(target.name());
-        // A table without a store may have had one before its last replacement, and its changelog is still there.
-        boolean partitioned = replaced.map(PersistentQuery::plan)
-                .filter(old -> old.isPartitioned()
-                        || (!old.merged() && old.root().shape().isTable()))
-                .isPresent();
         Plan plan = context.plan(
                 statement.query(),
-                partitioned ? Purpose.PARTITIONED : Purpose.PERSISTENT,
+                replaced.map(query -> query.plan().purposeOfReplacement()).orElse(Purpose.PERSISTENT),
                 with.duration("IDLE_TIMEOUT"));
         Optional<Source> old = existing(target.name());
         Source sink = new SourceBuilder(context, target, with).sink(plan, old);

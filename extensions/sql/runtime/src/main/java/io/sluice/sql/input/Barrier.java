@@ -117,16 +117,14 @@ final class Barrier {
                 .map(OffsetAndMetadata::offset)
                 .orElse(0L);
         ends.entrySet().removeIf(end -> end.getValue() <= offsets.applyAsLong(end.getKey()));
-        if (!ends.isEmpty() && (stage.isInternal() || query.plan().isPartitioned()) && nextRead.hasPassed()) {
+        Optional<Checkpoint> checkpoint = Checkpoint.of(query, committed);
+        if (!ends.isEmpty() && (stage.isInternal() || checkpoint.isEmpty()) && nextRead.hasPassed()) {
             removeEndsWithoutRecords(query, offsets);
             nextRead = Deadline.after(READ_INTERVAL);
         }
         long delay = Timing.delay(query.plan().root());
         if (ends.isEmpty() && delay > 0 && !stage.isInternal()) {
-            long emitted = query.plan().isPartitioned()
-                    ? watermark
-                    : Checkpoint.of(committed.get(new TopicPartition(Names.task(query.job()), 0)))
-                            .emitted();
+            long emitted = checkpoint.map(Checkpoint::emitted).orElse(watermark);
             watermark = Math.min(watermark, emitted - delay);
         }
         return ends.isEmpty();

@@ -3,9 +3,14 @@ package io.sluice.sql.input;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.sluice.schemas.Json;
+import io.sluice.sql.broker.Names;
+import io.sluice.sql.definition.PersistentQuery;
 import io.sluice.sql.evaluation.Counts;
 import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * What a query commits beside its offsets, as the metadata of the offset of its task topic. This JSON is stored data.
@@ -15,6 +20,13 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
  * @param emitted the results up to this watermark have been written
  */
 public record Checkpoint(long closed, long expired, long emitted, Counts counts) {
+    /** Finds it among the offsets of a query. A query whose sources Streams reads itself has none. */
+    public static Optional<Checkpoint> of(PersistentQuery query, Map<TopicPartition, OffsetAndMetadata> committed) {
+        return query.plan().isPartitioned()
+                ? Optional.empty()
+                : Optional.of(of(committed.get(new TopicPartition(Names.task(query.job()), 0))));
+    }
+
     /** @param committed null before the first commit */
     public static Checkpoint of(OffsetAndMetadata committed) {
         try {

@@ -57,7 +57,6 @@ public record Job(
     /** A user who chooses the interval gets it, because it also decides which changes the cache merges. */
     public boolean commitsEarly() {
         return !isLive
-                && !plan.isPartitioned()
                 && plan.settings().get(Settings.Setting.COMMIT_INTERVAL_MS).isEmpty();
     }
 

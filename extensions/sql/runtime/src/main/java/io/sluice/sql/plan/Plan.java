@@ -28,6 +28,19 @@ public record Plan(Step root, List<Output> outputs, Settings settings, boolean m
         return !merged && hasStore();
     }
 
+    /** A table without a store may have had one before its last replacement, and its changelog is still there. */
+    public Purpose purposeOfReplacement() {
+        return !merged && (hasStore() || root.shape().isTable()) ? Purpose.PARTITIONED : Purpose.PERSISTENT;
+    }
+
+    /** Whether the rows of an aggregate or of {@code OVER} first pass an internal topic. */
+    public boolean repartitions(Step step) {
+        if (step instanceof Step.Aggregate aggregate) {
+            return merged ? aggregate.input().shape().isTable() : aggregate.repartition();
+        }
+        return !merged && step instanceof Step.Over over && over.repartition();
+    }
+
     public boolean hasStore() {
         return has(Plan::hasStore);
     }

@@ -13,13 +13,11 @@ import io.sluice.sql.input.Job;
 import io.sluice.sql.input.MergedInput;
 import io.sluice.sql.plan.Plan;
 import io.sluice.sql.plan.Step;
-import io.sluice.sql.plan.Topics;
 import io.sluice.sql.source.Windowing;
 import io.sluice.sql.state.CacheShares;
 import io.sluice.sql.state.StateFolder;
 import io.sluice.sql.state.StoreOptions;
 import io.sluice.sql.topology.Environment;
-import io.sluice.sql.topology.Topologies;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -97,32 +95,21 @@ final class Application {
             settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
             settings.put("producer.transaction.timeout.ms", commitMs + SESSION_TIMEOUT_MS);
         }
-        if (query.plan().sources().size() == 1 || !query.plan().isPartitioned()) {
-            // There is no other input to wait for.
-            settings.put(StreamsConfig.MAX_TASK_IDLE_MS_CONFIG, StreamsConfig.MAX_TASK_IDLE_MS_DISABLED);
-        }
         // A process that comes back within the session takes its old place, with its state.
         settings.put(
                 "main.consumer.group.instance.id",
                 "node-" + resources.clients().connection().nodeId());
         Environment environment = new Environment(resources.formats(login), resources.limits(), problems, true, false);
         long cacheBytes = cached ? chosen.number(Setting.CACHE_BYTES).orElse(Long.MAX_VALUE) : 0;
-        if (query.plan().isPartitioned()) {
-            Topics internal = name -> resources
-                    .clients()
-                    .as(login, query.job(), client -> client.topic(Names.application(query.job()) + "-" + name))
-                    .stream()
-                    .mapToInt(topic -> topic.partitions().size())
-                    .findFirst();
-            Topology topology = Topologies.partitioned(query.plan(), query.sink(), internal, environment);
-            return withCache(query.plan(), cacheBytes, topology, Optional.empty(), settings, resources);
+        Execution.Parts parts = Execution.of(query.plan()).build(job, query.sink(), replicas, environment, problems);
+        if (query.plan().sources().size() == 1 || parts.input().isPresent()) {
+            // There is no other input to wait for.
+            settings.put(StreamsConfig.MAX_TASK_IDLE_MS_CONFIG, StreamsConfig.MAX_TASK_IDLE_MS_DISABLED);
         }
-        MergedInput input = input(job, Optional.of(replicas), problems);
-        Topology topology = Topologies.persistent(query.plan(), query.sink(), input, environment);
-        return withCache(query.plan(), cacheBytes, topology, Optional.of(input), settings, resources);
+        return withCache(query.plan(), cacheBytes, parts.topology(), parts.input(), settings, resources);
     }
 
-    private static MergedInput input(Job job, Optional<Short> replicas, CountedProblems problems) {
+    static MergedInput input(Job job, Optional<Short> replicas, CountedProblems problems) {
         String topic = Names.task(job.name());
         return job.clients().as(job.login(), job.name(), client -> {
             if (client.topic(topic).isEmpty()) {

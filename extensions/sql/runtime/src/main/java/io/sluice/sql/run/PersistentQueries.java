@@ -100,18 +100,24 @@ public final class PersistentQueries {
         if (query.paused()) {
             return new Status(query.reason().isPresent() ? "stopped" : "paused", query.reason());
         }
-        return isHere(query) ? run(query).map(Run::status).orElse(Status.STARTING) : statuses.of(query, placed(query).get(0));
+        return isHere(query)
+                ? run(query).map(Run::status).orElse(Status.STARTING)
+                : statuses.of(query, placed(query).get(0));
     }
 
-    /** Those of a partitioned query cover only this process. */
+    /** The figures of a query with several processes cover only this one. */
     public Figures figures(PersistentQuery query) {
-        return query.paused() || query.plan().isPartitioned() || isHere(query)
+        return query.paused() || !hasOneProcess(query) || isHere(query)
                 ? run(query).map(Run::figures).orElse(Figures.NONE)
                 : Figures.published(query, resources.clients().engine());
     }
 
     public void publishFigures() {
-        published().stream().filter(run -> !run.query().plan().isPartitioned()).forEach(Run::publishFigures);
+        published().stream().filter(run -> hasOneProcess(run.query())).forEach(Run::publishFigures);
+    }
+
+    private static boolean hasOneProcess(PersistentQuery query) {
+        return Execution.of(query.plan()).processes() == 1;
     }
 
     public void writeErrors() {

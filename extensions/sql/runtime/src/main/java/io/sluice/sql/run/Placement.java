@@ -11,9 +11,6 @@ import org.apache.kafka.common.utils.Utils;
 
 /** Chooses the processes of a query by rendezvous hashing, so that one that comes or goes moves few queries. */
 final class Placement {
-    /** Each more costs connections and memory for every query. */
-    private static final int PARTITIONED_PROCESSES = 3;
-
     private Placement() {}
 
     /** In the same order on every process. */
@@ -21,7 +18,7 @@ final class Placement {
         return members.stream()
                 .sorted(Comparator.<String>comparingInt(member -> Utils.murmur2((query + " " + member).getBytes(UTF_8)))
                         .thenComparing(Comparator.naturalOrder()))
-                .limit(plan.isPartitioned() ? PARTITIONED_PROCESSES : 1)
+                .limit(Execution.of(plan).processes())
                 .toList();
     }
 }

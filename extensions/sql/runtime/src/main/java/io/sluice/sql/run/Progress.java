@@ -55,10 +55,7 @@ public record Progress(OptionalLong lag, Optional<Counts> counts) {
     }
 
     private static Optional<Counts> counts(PersistentQuery query, Map<TopicPartition, OffsetAndMetadata> committed) {
-        return query.plan().isPartitioned()
-                ? Optional.empty()
-                : Optional.of(Checkpoint.of(committed.get(new TopicPartition(Names.task(query.job()), 0)))
-                        .counts());
+        return Checkpoint.of(query, committed).map(Checkpoint::counts);
     }
 
     private static OptionalLong lag(

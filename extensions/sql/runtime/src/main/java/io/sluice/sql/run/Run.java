@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.RetriableException;
@@ -27,11 +26,8 @@ public final class Run {
     private static final Duration RESTART_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration SIZE_INTERVAL = Duration.ofSeconds(5);
 
-    /** Only Streams' words tell of a source that grew before any process noted its partitions. */
-    private static final Pattern PARTITIONS_DIFFER =
-            Pattern.compile("has invalid partitions|not co-partitioned|do not have the same number of partitions");
-
     private final PersistentQuery query;
+    private final Execution execution;
     private final Resources resources;
     private final RowErrors errors;
     private final TopicWatch topics;
@@ -56,6 +52,7 @@ public final class Run {
     Run(PersistentQuery query, Resources resources, TopicWatch topics) {
         this.topics = topics;
         this.query = query;
+        this.execution = Execution.of(query.plan());
         this.resources = resources;
         this.errors = new RowErrors(resources.rowErrors());
     }
@@ -119,8 +116,7 @@ public final class Run {
             stop(changes.reason().get(), changes.reported());
             return false;
         }
-        if (query.plan().isPartitioned() && changes.sourcePartitions() > sourcePartitions) {
-            // Streams would find the new partitions only with its next metadata, after minutes.
+        if (execution.restartsForNewPartitions() && changes.sourcePartitions() > sourcePartitions) {
             sourcePartitions = changes.sourcePartitions();
             discardApplication();
         }
@@ -156,9 +152,9 @@ public final class Run {
     }
 
     private void failed(RequestException cause, QueryTopics known) {
-        if (query.plan().isPartitioned()
-                && PARTITIONS_DIFFER.matcher(cause.getMessage()).find()) {
-            stop(TopicChanges.PARTITIONS_DIFFER, known);
+        Optional<String> explained = execution.explain(cause);
+        if (explained.isPresent()) {
+            stop(explained.get(), known);
             return;
         }
         if (cause.reason() == Reason.UNAVAILABLE || cause.reason() == Reason.INTERNAL || lacksBrokers(cause)) {

@@ -18,10 +18,8 @@ import java.util.stream.Stream;
  * @param found its topics that exist now
  */
 record TopicChanges(PersistentQuery query, QueryTopics known, Map<String, Topic> found) {
-    private static final String CREATE_AGAIN = "Terminate the query and create it again";
-
-    static final String PARTITIONS_DIFFER = "The partitions of its topics have changed. An earlier release has planned"
-            + " this query, and its state depends on them. " + CREATE_AGAIN;
+    static final String CREATE_AGAIN = "Terminate the query and create it again";
+    static final String READS_FROM_START = "RESUME reads it from its start, and keeps the results so far";
 
     /** The sources and the sink. */
     static List<String> external(PersistentQuery query) {
@@ -68,18 +66,14 @@ record TopicChanges(PersistentQuery query, QueryTopics known, Map<String, Topic>
     }
 
     private Optional<String> outgrown() {
-        if (!query.plan().isPartitioned() || query.plan().survivesMorePartitions()) {
-            return Optional.empty();
-        }
-        return sources(query)
-                .filter(name -> growth(name) != 0)
-                .findFirst()
-                .map(name -> PARTITIONS_DIFFER
-                        + ". The topic %s had %d, and has %d"
-                                .formatted(
-                                        name,
-                                        known.byName().get(name).partitions(),
-                                        found.get(name).partitions()));
+        return sources(query).filter(name -> growth(name) != 0).findFirst().flatMap(name -> Execution.of(query.plan())
+                .obstacleToGrowth()
+                .map(obstacle -> "%s. The topic %s had %d, and has %d"
+                        .formatted(
+                                obstacle,
+                                name,
+                                known.byName().get(name).partitions(),
+                                found.get(name).partitions())));
     }
 
     private Optional<String> lostExternal() {
@@ -91,18 +85,13 @@ record TopicChanges(PersistentQuery query, QueryTopics known, Map<String, Topic>
     }
 
     private String advice(String name) {
-        if (query.plan().isPartitioned()
-                && found.containsKey(name)
-                && sources(query).anyMatch(name::equals)) {
-            // The consumer of Streams follows a name to a new topic, and may keep its position.
-            return "The topic " + name + " was deleted and created again. RESUME goes on with it, but a query of an"
-                    + " earlier release may have skipped its first records. To be sure, create the query again";
+        boolean exists = found.containsKey(name);
+        String loss = "The topic " + name
+                + (exists ? " was deleted and created again. " : " does not exist. Create it, and ");
+        if (name.equals(query.sink().topic())) {
+            return loss + "RESUME writes new rows to it. To get the earlier rows too, create the query again";
         }
-        return "The topic " + name
-                + (found.containsKey(name) ? " was deleted and created again. " : " does not exist. Create it, and ")
-                + (name.equals(query.sink().topic())
-                        ? "RESUME writes new rows to it. To get the earlier rows too, create the query again"
-                        : "RESUME reads it from its start, and keeps the results so far");
+        return loss + (exists ? Execution.of(query.plan()).resumptionOfNewSource() : READS_FROM_START);
     }
 
     private boolean isLost(String name) {

@@ -12,6 +12,7 @@ import io.sluice.sql.definition.Catalog;
 import io.sluice.sql.definition.PersistentQuery;
 import io.sluice.sql.errors.ErrorTopics;
 import io.sluice.sql.evaluation.Counts;
+import io.sluice.sql.run.Execution;
 import io.sluice.sql.run.Figures;
 import io.sluice.sql.run.Progress;
 import io.sluice.sql.run.Run;
@@ -27,9 +28,6 @@ import java.util.stream.Stream;
 
 /** Sources and queries as JSON, as far as one caller may see them. */
 public final class Descriptions {
-    private static final String CREATE_AGAIN = "An earlier release has planned this query, so its result can depend on"
-            + " how its sources are partitioned. Terminate it and create it again";
-
     private final Services services;
     private final Snapshot snapshot;
     private final Caller caller;
@@ -108,9 +106,7 @@ public final class Descriptions {
         ArrayNode sources = json.putArray("sources");
         query.plan().sources().forEach(source -> sources.add(source.name().text()));
         Explanation.lines(query.plan()).forEach(json.putArray("plan")::add);
-        if (query.plan().isPartitioned()) {
-            json.put("advice", CREATE_AGAIN);
-        }
+        Execution.of(query.plan()).advice().ifPresent(advice -> json.put("advice", advice));
         Progress progress =
                 Progress.of(query, internalTopics, services.resources().clients());
         progress.lag().ifPresent(lag -> json.put("lag", lag));

@@ -19,16 +19,16 @@ final class Explanation {
                         .map(output -> output.field().name().text() + " "
                                 + output.field().type())
                         .collect(Collectors.joining(", "))));
-        add(plan.root(), plan.isPartitioned(), "  ", lines);
+        add(plan.root(), plan, "  ", lines);
         return lines;
     }
 
-    private static void add(Step step, boolean moves, String indent, List<String> lines) {
-        lines.add(indent + describe(step, moves));
-        step.inputs().forEach(input -> add(input, moves, indent + "  ", lines));
+    private static void add(Step step, Plan plan, String indent, List<String> lines) {
+        lines.add(indent + (plan.repartitions(step) ? "repartition, and " : "") + describe(step));
+        step.inputs().forEach(input -> add(input, plan, indent + "  ", lines));
     }
 
-    private static String describe(Step step, boolean moves) {
+    private static String describe(Step step) {
         if (step instanceof Step.Scan scan) {
             return "read the " + scan.source().kind() + " " + scan.source().name() + " from the topic "
                     + scan.source().topic();
@@ -42,16 +42,14 @@ final class Explanation {
         } else if (step instanceof Step.ForeignKeyJoin join) {
             return lower(join.type()) + " join on the foreign key " + list(join.expressions());
         } else if (step instanceof Step.Aggregate aggregate) {
-            return ((moves ? aggregate.repartition() : aggregate.input().shape().isTable()) ? "repartition, and " : "")
-                    + "aggregate " + list(aggregate.calls())
+            return "aggregate " + list(aggregate.calls())
                     + " by " + list(aggregate.groups())
                     + aggregate
                             .window()
                             .map(window -> " in " + lower(window.type()) + " windows of " + window.size() + " ms")
                             .orElse("");
         } else if (step instanceof Step.Over over) {
-            return (moves && over.repartition() ? "repartition, and " : "") + "compute " + list(over.calls())
-                    + " over earlier rows";
+            return "compute " + list(over.calls()) + " over earlier rows";
         } else if (step instanceof Step.FinalWindows) {
             return "hold each window until it is closed";
         }

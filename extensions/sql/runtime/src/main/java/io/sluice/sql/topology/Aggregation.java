@@ -46,17 +46,18 @@ final class Aggregation {
     private final boolean isFinal;
     private final boolean isCached;
 
-    Aggregation(Step.Aggregate step, Optional<Predicate<Object[]>> having, Plan plan, Environment environment) {
+    Aggregation(Step.Aggregate step, Optional<Predicate<Object[]>> having, Steps steps) {
+        Plan plan = steps.plan;
         this.step = step;
-        this.environment = environment;
+        this.environment = steps.environment;
         this.having = having;
         // Streams gives a filter the state before each change too.
         keepsOldState =
-                having.isPresent() && (step.input().shape().isTable() || (hasSessions(step) && plan.isPartitioned()));
+                having.isPresent() && (step.input().shape().isTable() || (hasSessions(step) && !steps.hasWatermarks()));
         isFinal = plan.has(Step.FinalWindows.class::isInstance);
         // Only a watermark empties the cache before it closes windows.
         isCached = !plan.has(next -> next instanceof Step.FinalWindows closing
-                && (plan.isPartitioned() || closing.idleTimeout().isPresent()));
+                && (!steps.hasWatermarks() || closing.idleTimeout().isPresent()));
         Shape input = step.input().shape();
         ExpressionCompiler compiler = environment.compiler(input);
         evaluation = environment.evaluation();

@@ -67,6 +67,11 @@ final class MergedSteps extends Steps {
     }
 
     @Override
+    boolean hasWatermarks() {
+        return true;
+    }
+
+    @Override
     String place() {
         return sources.place();
     }

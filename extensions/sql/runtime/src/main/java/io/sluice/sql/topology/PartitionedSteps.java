@@ -123,6 +123,11 @@ final class PartitionedSteps extends Steps {
     }
 
     @Override
+    boolean hasWatermarks() {
+        return false;
+    }
+
+    @Override
     String place() {
         return "a row";
     }

@@ -58,6 +58,9 @@ abstract sealed class Steps permits MergedSteps, PartitionedSteps {
 
     abstract KStream<Key, Object[]> finalWindows(Step.FinalWindows step, KStream<Key, Object[]> windows);
 
+    /** Without watermarks, each row advances the time, and sessions are those of Streams. */
+    abstract boolean hasWatermarks();
+
     /** Of the current record, for messages. */
     abstract String place();
 
@@ -176,7 +179,7 @@ abstract sealed class Steps permits MergedSteps, PartitionedSteps {
     }
 
     private Rows aggregate(Step.Aggregate step, Optional<Predicate<Object[]>> having) {
-        Aggregation aggregation = new Aggregation(step, having, plan, environment);
+        Aggregation aggregation = new Aggregation(step, having, this);
         if (step.input().shape().isTable()) {
             Rows input = build(step.input());
             // Streams also computes the group of each row that it takes back, so it can't do the counting.
