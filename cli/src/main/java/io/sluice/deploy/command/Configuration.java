@@ -3,7 +3,6 @@ package io.sluice.deploy.command;
 
 import io.sluice.cluster.config.ConfigCatalog;
 import io.sluice.cluster.config.Findings;
-import io.sluice.cluster.config.SavedText;
 import io.sluice.cluster.config.SettingsSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +47,6 @@ record Configuration(Path file, Map<String, String> defaults, List<SettingsSourc
         PropertiesFile file = PropertiesFile.load("--config", path);
         // Only known keys are named, because a broken line of a secret would be a key too.
         Predicate<String> known = key -> ConfigCatalog.BROKER.find(key).isPresent();
-        file.readAsLatin1().stream().filter(known).forEach(key -> findings.warn(SavedText.guessed(path, key)));
         file.repeated().stream()
                 .filter(known)
                 .forEach(key -> findings.warn(path + ": " + key + ": is set more than once; the last value applies"));

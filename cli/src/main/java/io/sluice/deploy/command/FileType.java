@@ -33,8 +33,8 @@ final class FileType {
             "BZh91AY&SY", "bzip2",
             "PK\u0003\u0004", "zip");
 
-    /** Byte-order marks, and the zeros between the letters of UTF-16. */
-    private static final Pattern ENCODING = Pattern.compile("\\x00|\\xEF\\xBB\\xBF|\\xFE|\\xFF");
+    /** The names of the fields are ASCII, so an export in a wrong encoding is recognised, and then refused. */
+    private static final Pattern NOT_ASCII = Pattern.compile("[^\\x01-\\x7F]");
 
     /** The start of a line with text, up to where an object would begin. */
     private static final Pattern LINE = Pattern.compile("(?<![^\\r\\n])[ \\t]*+(?=\\S)[\\[, \\t]*+");
@@ -55,14 +55,9 @@ final class FileType {
                 .map(MAGIC_NUMBERS::get);
     }
 
-    /** Whether it is JSON in UTF-16, with or without a byte-order mark. In UTF-8, JSON has no zeros. */
-    static boolean isWideJson(byte[] beginning) {
-        return TextLines.isUtf16(beginning) || (beginning.length > 1 && (beginning[0] == 0) != (beginning[1] == 0));
-    }
-
     /** Whether {@code consume --json} has probably written it, whatever editors and tools have done to it since. */
     static boolean isExport(byte[] beginning) {
-        String text = ENCODING.matcher(new String(beginning, ISO_8859_1)).replaceAll("");
+        String text = NOT_ASCII.matcher(new String(beginning, ISO_8859_1)).replaceAll("");
         return LINE.matcher(text)
                 .results()
                 .limit(LINES)

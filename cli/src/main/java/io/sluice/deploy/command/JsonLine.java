@@ -58,6 +58,7 @@ final class JsonLine {
                             .maxStringLength(Integer.MAX_VALUE)
                             .build())
                     .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                    .disable(JsonFactory.Feature.CHARSET_DETECTION)
                     .build())
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
@@ -209,7 +210,7 @@ final class JsonLine {
     /** @param otherwise the remedy for text that does not even begin as JSON does */
     private static JsonNode parse(byte[] line, String otherwise) {
         try {
-            return MAPPER.readTree(line);
+            return MAPPER.readTree(TextLines.withoutMark(line));
         } catch (JsonProcessingException e) {
             String reason = e.getOriginalMessage().split(":?\\s*\n|: | \\(bound as", 2)[0]; // the rest is about Jackson
             int column = e.getLocation() == null ? 0 : e.getLocation().getColumnNr();
@@ -224,8 +225,8 @@ final class JsonLine {
 
     /** For what editors and tools usually do to a file. */
     private static String remedy(byte[] line, String otherwise) {
-        if (!(text(line) instanceof String text)) {
-            return " (it is not UTF-8: convert it, for example with iconv -f WINDOWS-1252 -t UTF-8)";
+        if (!(text(line) instanceof String text) || text.indexOf(0) >= 0) {
+            return " (it is not UTF-8: save the file as UTF-8, or convert it with iconv)";
         }
         String content = text.strip();
         if (content.startsWith("[")) {

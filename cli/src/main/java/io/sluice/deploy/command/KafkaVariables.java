@@ -5,7 +5,6 @@ import io.sluice.cluster.config.Findings;
 import io.sluice.cluster.config.SavedText;
 import io.sluice.cluster.config.SettingsSource;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -107,9 +106,7 @@ final class KafkaVariables {
     private String asProperty(String name, String value) {
         String line = "key=" + value.replace("\r", "").replaceAll("(?<!\\\\)\n", "\\\\n");
         try {
-            return SavedText.of(line.getBytes(StandardCharsets.UTF_8))
-                    .properties()
-                    .get("key");
+            return SavedText.of(line).properties().get("key");
         } catch (IllegalArgumentException malformed) {
             findings.refuse(name + ": " + malformed.getMessage());
             return value;
@@ -164,7 +161,9 @@ final class KafkaVariables {
             String password = "KAFKA_SSL_" + store + "_PASSWORD";
             add(variable, key(password), SavedText.of(Files.readAllBytes(file)).text());
             variables.remove(password);
-        } catch (IOException | IllegalArgumentException unreadable) {
+        } catch (IllegalArgumentException notText) {
+            findings.warn(variable + ": without effect, because of " + file + ": " + notText.getMessage());
+        } catch (IOException unreadable) {
             // People put the password itself here, so the name of the file is not quoted.
             findings.warn(variable + ": without effect, because it names no readable file in " + files.secret(""));
         }

@@ -5,8 +5,10 @@ import static io.sluice.deploy.command.TopicsCommand.ordered;
 import static io.sluice.deploy.command.TopicsCommand.plural;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.sluice.cluster.config.SavedText;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -166,10 +168,8 @@ final class ProduceCommand implements Callable<Integer> {
         FileType.compression(beginning).ifPresent(codec -> {
             throw CommandFailure.usage(input.name() + " is compressed with " + codec + ": unpack it" + instead());
         });
+        refuseWideText(beginning, input);
         boolean asJson = mayBe && (format != null || FileType.isExport(beginning));
-        if ((asJson || encoder.isUsed()) && FileType.isWideJson(beginning)) {
-            throw utf16(input);
-        }
         if (encoder.encodes(RecordPart.KEY) && !asJson && !text.haveKeys()) {
             throw CommandFailure.usage("--key schema: the lines have no keys; add --key-separator or --format json");
         }
@@ -260,9 +260,7 @@ final class ProduceCommand implements Callable<Integer> {
 
     /** The first line shows how the file was saved. */
     private void checkFirstValue(byte[] first, Input input) {
-        if (TextLines.isUtf16(first)) {
-            throw utf16(input);
-        }
+        refuseWideText(first, input);
         if (json && format == null && !text.areDescribed() && JsonLine.isReadable(TextLines.withoutMark(first))) {
             err().println("sluice: each line is written as a value; --format json reads its key and value");
         }
@@ -272,9 +270,13 @@ final class ProduceCommand implements Callable<Integer> {
         }
     }
 
-    private static CommandFailure utf16(Input input) {
-        return CommandFailure.usage(
-                input.name() + " is UTF-16, whose lines can't be told apart: convert it with iconv -f UTF-16 -t UTF-8");
+    /** Records are bytes, and in UTF-16 or UTF-32 the byte of a line feed may be part of another character. */
+    private static void refuseWideText(byte[] beginning, Input input) {
+        Charset charset = SavedText.markedCharset(beginning).orElse(UTF_8);
+        if (!charset.equals(UTF_8)) {
+            throw CommandFailure.usage(input.name() + " is " + charset
+                    + ": save it as UTF-8, or convert it with iconv -f " + charset + " -t UTF-8");
+        }
     }
 
     /** Null for a blank line. Files that were joined have a byte-order mark in any line. */

@@ -121,7 +121,7 @@ final class SecurityCommand {
 
     private static String firstLine(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            String line = FirstLine.read(file.toString(), in);
+            String line = TextFile.firstLine(file.toString(), in);
             if (line.isEmpty()) {
                 throw CommandFailure.usage(file + " is empty");
             }

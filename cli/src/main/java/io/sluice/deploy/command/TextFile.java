@@ -1,14 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.sluice.cluster.config.SavedText;
+import io.sluice.cluster.config.SavedText.Comments;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * A schema or a script, as editors save it.
@@ -19,28 +20,19 @@ import java.util.regex.Pattern;
 public record TextFile(String name, String text) {
     public static final int MAX_BYTES = 16 << 20;
 
-    /** Latin-1 has no letters here, so the file is in another encoding. */
-    private static final Pattern NOT_LATIN_1 = Pattern.compile("[\\x80-\\x9f]");
-
     public TextFile {
         text = text.replace("\r\n", "\n").replace('\r', '\n');
     }
 
     /** @param name {@code -} for standard input */
-    public static TextFile read(String name, Consumer<String> warnings) {
+    public static TextFile read(String name, Comments comments) {
         String shown = name.equals("-") ? "the input" : name;
         try (InputStream in = name.equals("-") ? System.in : Files.newInputStream(Path.of(name))) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
                 throw new IllegalArgumentException("it is larger than 16 MiB");
             }
-            SavedText saved = SavedText.of(bytes);
-            TextFile file = new TextFile(shown, saved.text());
-            if (saved.isGuessed()) {
-                requireLatin1(file.text);
-                warnings.accept(SavedText.guessed(shown, "its text"));
-            }
-            return file;
+            return new TextFile(shown, SavedText.of(bytes).text(comments));
         } catch (IOException e) {
             throw CommandFailure.usage("can't read " + shown + ": " + Connection.reason(e));
         } catch (IllegalArgumentException e) {
@@ -48,12 +40,27 @@ public record TextFile(String name, String text) {
         }
     }
 
-    private static void requireLatin1(String text) {
-        Matcher other = NOT_LATIN_1.matcher(text);
-        if (other.find()) {
-            throw new IllegalArgumentException(
-                    "line " + text.substring(0, other.end()).lines().count()
-                            + " is neither UTF-8 nor Latin-1; save the file as UTF-8");
+    /**
+     * A name or a password in the first line of a file or a pipe, or an empty text. The end of a pipe is awaited only
+     * in UTF-16 and UTF-32, where one byte can't tell that a line ends.
+     *
+     * @param source for messages
+     */
+    public static String firstLine(String source, InputStream in) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        for (int next = in.read(); next >= 0; next = in.read()) {
+            bytes.write(next);
+            if (next == '\n') {
+                break;
+            }
+        }
+        if (!SavedText.markedCharset(bytes.toByteArray()).orElse(UTF_8).equals(UTF_8)) {
+            in.transferTo(bytes);
+        }
+        try {
+            return SavedText.of(bytes.toByteArray()).text().lines().findFirst().orElse("");
+        } catch (IllegalArgumentException e) {
+            throw CommandFailure.usage(source + ": " + e.getMessage());
         }
     }
 }

@@ -65,12 +65,6 @@ final class TextLines {
         return !crlf && endsInCr(first);
     }
 
-    /** Lines of UTF-16 can't be told apart: a line feed is two bytes there, and may be half of another character. */
-    static boolean isUtf16(byte[] first) {
-        return startsWith(first, new byte[] {(byte) 0xFF, (byte) 0xFE})
-                || startsWith(first, new byte[] {(byte) 0xFE, (byte) 0xFF});
-    }
-
     static byte[] withoutMark(byte[] first) {
         return startsWith(first, BYTE_ORDER_MARK)
                 ? Arrays.copyOfRange(first, BYTE_ORDER_MARK.length, first.length)

@@ -88,7 +88,7 @@ final class UserCommand {
     }
 
     private static String password(String name) throws IOException {
-        String password = ProgressLine.isTerminal("in") ? ask(name) : FirstLine.read("standard input", System.in);
+        String password = ProgressLine.isTerminal("in") ? ask(name) : TextFile.firstLine("standard input", System.in);
         if (password == null || password.isEmpty()) {
             throw CommandFailure.usage("the password is empty: type it, or pass it on standard input");
         }

@@ -2,6 +2,7 @@
 package io.sluice.deploy.security;
 
 import io.sluice.cluster.config.SavedText;
+import io.sluice.cluster.config.SavedText.Comments;
 import io.sluice.cluster.directory.OwnerOnly;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -193,7 +194,7 @@ public record SecurityFolder(Path path) {
 
     private String read(String name) throws IOException {
         try {
-            return SavedText.of(Files.readAllBytes(path.resolve(name))).text();
+            return SavedText.of(Files.readAllBytes(path.resolve(name))).text(Comments.PEM);
         } catch (IllegalArgumentException e) {
             throw new IOException(name + " is not text in PEM format: " + e.getMessage(), e);
         }

@@ -163,7 +163,8 @@ class ProduceIT {
                 Arguments.of("Windows-1252", EXPORT.getBytes(windows), "line 1: .*column.*iconv"),
                 Arguments.of("Windows-1252 later", (SECOND + "\n" + FIRST).getBytes(windows), "line 2: .*iconv"),
                 Arguments.of("UTF-16", EXPORT.getBytes(UTF_16), "is UTF-16"),
-                Arguments.of("UTF-16 without a mark", EXPORT.getBytes(UTF_16LE), "is UTF-16"),
+                Arguments.of("UTF-16 without a mark", EXPORT.getBytes(UTF_16LE), "line 1: .*not UTF-8"),
+                Arguments.of("UTF-32", ("\uFEFF" + EXPORT).getBytes(Charset.forName("UTF-32LE")), "is UTF-32LE"),
                 Arguments.of("gzip", packed.toByteArray(), "is compressed with gzip"));
     }
 

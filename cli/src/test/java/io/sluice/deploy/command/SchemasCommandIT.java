@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.command;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -88,7 +87,6 @@ class SchemasCommandIT {
         for (byte[] saved : List.of(
                 ("\uFEFF" + text.replace("\n", "\r\n")).getBytes(UTF_8),
                 text.replace('\n', '\r').getBytes(UTF_16),
-                text.getBytes(ISO_8859_1),
                 out("", "schemas show --raw " + subject).getBytes(UTF_8))) {
             assertThat(out(
                             "",

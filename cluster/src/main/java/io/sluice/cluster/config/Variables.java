@@ -142,9 +142,6 @@ public final class Variables {
     private String read(String where, String file, String key) {
         try {
             SavedText saved = SavedText.of(Files.readAllBytes(Path.of(file)));
-            if (key == null ? saved.isGuessed() : saved.guessedKeys().contains(key)) {
-                warnings.accept(SavedText.guessed(where, "the value"));
-            }
             return key == null
                     ? saved.text().replaceFirst("\\R\\z", "")
                     : saved.properties().get(key);

@@ -4,6 +4,7 @@ package io.sluice.cluster.security;
 import io.sluice.cluster.config.InvalidConfigException;
 import io.sluice.cluster.config.ListenerSettings;
 import io.sluice.cluster.config.SavedText;
+import io.sluice.cluster.config.SavedText.Comments;
 import io.sluice.cluster.config.SecuritySettings;
 import io.sluice.cluster.config.Variables;
 import java.io.IOException;
@@ -54,11 +55,7 @@ public final class FirstUsers {
     }
 
     private static Users read(Path file) {
-        SavedText saved = text(file);
-        if (saved.guessedLines().stream().anyMatch(line -> !line.strip().startsWith("#"))) {
-            LOG.warn("{}", SavedText.guessed(file, "a name or a password"));
-        }
-        return parse(file.toString(), saved.text().lines().toList());
+        return parse(file.toString(), text(file).lines().toList());
     }
 
     /** For a cluster that exists. It has probably used the file, which may have been deleted since. */
@@ -104,10 +101,10 @@ public final class FirstUsers {
         }
     }
 
-    private static SavedText text(Path file) {
+    private static String text(Path file) {
         String place = "sluice.security.bootstrap.file=" + file;
         try {
-            return SavedText.of(Files.readAllBytes(file));
+            return SavedText.of(Files.readAllBytes(file)).text(Comments.HASH_LINES);
         } catch (IOException unreadable) {
             throw new InvalidConfigException(
                     place + ": can't be read; check that the file exists and that the broker may read it");

@@ -125,6 +125,8 @@ final class Jwks {
                 throw new IOException("the content is larger than " + BYTES_MAX + " bytes");
             }
             return SavedText.of(content).text();
+        } catch (IllegalArgumentException notText) {
+            throw new IOException(notText.getMessage(), notText);
         }
     }
 }

@@ -4,6 +4,7 @@ package io.sluice.cluster.tls;
 import io.sluice.cluster.config.InvalidConfigException;
 import io.sluice.cluster.config.ListenerSettings;
 import io.sluice.cluster.config.SavedText;
+import io.sluice.cluster.config.SavedText.Comments;
 import io.sluice.cluster.security.Secret;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -79,10 +80,10 @@ record StoreContent(String origin, String type, Secret content, Optional<Secret>
     private static String readText(String origin, String file) {
         byte[] bytes = readFile(origin, file).bytes();
         try {
-            return SavedText.of(bytes).text();
-        } catch (IllegalArgumentException binary) {
-            throw new InvalidConfigException(origin + ": " + file
-                    + " is not text in PEM format: check the type of the store, or save the file as UTF-8");
+            return SavedText.of(bytes).text(Comments.PEM);
+        } catch (IOException | IllegalArgumentException binary) {
+            throw new InvalidConfigException(origin + ": " + file + " is not text in PEM format: " + binary.getMessage()
+                    + ", or check the type of the store");
         }
     }
 

@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sluice.testing.LogLines;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -33,26 +32,10 @@ class VariablesTest {
     }
 
     @Test
-    void latin1IsReportedOnlyIfTheValueDependsOnIt() throws IOException {
-        try (LogLines log = new LogLines(Variables.class.getName())) {
-            String content = "# für alle\nplain=secret\nother=Köln\n";
-
-            assertThat(resolve(content, ISO_8859_1, ":plain")).isEqualTo("secret");
-            assertThat(resolve(content, ISO_8859_1, ":other")).isEqualTo("Köln");
-
-            assertThat(log.containing("Latin-1"))
-                    .singleElement()
-                    .asString()
-                    .contains(":other}")
-                    .doesNotContain("Köln");
-        }
-    }
-
-    @Test
     void whatCannotBeReadIsRefusedWithItsCause() {
         assertThatThrownBy(() -> resolve("secret", UTF_16LE, ""))
                 .isInstanceOf(InvalidConfigException.class)
-                .hasMessageContaining("UTF-16 without a byte-order mark");
+                .hasMessageContaining("secret} can't be read: line 1 is not UTF-8");
         assertThatThrownBy(() -> resolve("key=C:\\users", ISO_8859_1, ":key"))
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessageContaining("four hexadecimal digits");

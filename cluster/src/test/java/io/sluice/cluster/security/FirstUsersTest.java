@@ -12,6 +12,7 @@ import io.sluice.cluster.config.SettingsSource;
 import io.sluice.testing.LogLines;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -70,7 +71,7 @@ class FirstUsersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, true", "UTF-16LE, true", "ISO-8859-1, false"})
+    @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-8, false"})
     void theFileIsReadAsEditorsSaveIt(Charset charset, boolean marked, @TempDir Path folder) throws IOException {
         String text = (marked ? "\uFEFF" : "") + "SCRAM-SHA-256=[name=a,password=Köln]\r\n# für alle\r\n";
         Path file = Files.writeString(folder.resolve("users"), text, charset);
@@ -79,6 +80,17 @@ class FirstUsersTest {
                 .security());
 
         assertThat(users.credentials("a")).singleElement().matches(one -> one.accepts(Secret.of("Köln")));
+    }
+
+    @Test
+    void latin1IsRefusedOutsideComments(@TempDir Path folder) throws IOException {
+        String text = "# für alle\nSCRAM-SHA-256=[name=a,password=#Köln]\n";
+        Path file = Files.writeString(folder.resolve("users"), text, StandardCharsets.ISO_8859_1);
+        SecuritySettings settings = BrokerSettings.parse(Map.of("sluice.security.bootstrap.file", file.toString()))
+                .security();
+
+        assertThatThrownBy(() -> FirstUsers.read(settings))
+                .hasMessageEndingWith(file + ": line 2 is not UTF-8; save the file as UTF-8");
     }
 
     @Test

@@ -4,6 +4,7 @@ package io.sluice.http.route;
 import akka.http.javadsl.model.ContentType;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
+import io.sluice.cluster.config.SavedText;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -14,13 +15,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.charset.UnsupportedCharsetException;
 
 /**
- * Makes plain UTF-8 of the JSON in a body. Files of Windows begin with a byte order mark, or are UTF-16; JSON begins with a character of ASCII, so that the first
- * bytes tell which it is. What can't be told from the bytes has its name in the {@code Content-Type}. One a body.
- *
- * <pre>
- *   EF BB BF        UTF-8     FE FF or 00 xx         UTF-16, high bytes first    00 00 FE FF or 00 00 00 xx   UTF-32, likewise
- *   anything else   charset   FF FE or xx 00         UTF-16, low bytes first     FF FE 00 00 or xx 00 00 00   UTF-32, likewise
- * </pre>
+ * Makes plain UTF-8 of the text in one body. A byte-order mark names its encoding, or else the {@code Content-Type}
+ * does, or else it is UTF-8.
  */
 public final class TextDecoder {
     private static final int HEAD_BYTES = 4;
@@ -88,31 +84,14 @@ public final class TextDecoder {
         if (head.take(GZIP.size()).equals(GZIP)) {
             throw JsonBody.bad("The body is compressed with gzip: send the header Content-Encoding: gzip.");
         }
-        Charset charset = charset(head);
+        ByteString first = head.take(HEAD_BYTES);
+        Charset charset = SavedText.markedCharset(first.toArray()).orElse(declared);
+        if (charset.equals(StandardCharsets.UTF_8) && first.indexOf((byte) 0) >= 0) {
+            throw JsonBody.bad("The body is not UTF-8 (line 1): send UTF-8, or name its charset in the Content-Type.");
+        }
         decoder = charset.equals(StandardCharsets.UTF_8) ? null : charset.newDecoder();
         ByteString text = decoder == null ? head : decode(head, end);
         return text.take(MARK.size()).equals(MARK) ? text.drop(MARK.size()) : text;
-    }
-
-    private Charset charset(ByteString head) {
-        int first = at(head, 0) << 8 | at(head, 1);
-        int second = at(head, 2) << 8 | at(head, 3);
-        if (head.size() < 2) {
-            return declared;
-        } else if (head.take(MARK.size()).equals(MARK)) {
-            return StandardCharsets.UTF_8;
-        } else if (first == 0 && head.size() >= HEAD_BYTES) {
-            return Charset.forName("UTF-32BE");
-        } else if (first == 0xfeff || first >>> 8 == 0) {
-            return StandardCharsets.UTF_16BE;
-        } else if (first == 0xfffe || (first & 0xff) == 0) {
-            return second == 0 && head.size() >= HEAD_BYTES ? Charset.forName("UTF-32LE") : StandardCharsets.UTF_16LE;
-        }
-        return declared;
-    }
-
-    private static int at(ByteString bytes, int index) {
-        return index < bytes.size() ? bytes.apply(index) & 0xff : 0;
     }
 
     private ByteString decode(ByteString bytes, boolean end) {
@@ -125,7 +104,7 @@ public final class TextDecoder {
             }
         } catch (CharacterCodingException e) {
             throw JsonBody.bad("The body is not valid " + decoder.charset().name()
-                    + ", the charset that its first bytes or its Content-Type specify.");
+                    + ", the charset that its byte-order mark or its Content-Type specify.");
         }
         begun = ByteString.fromByteBuffer(in);
         return ByteString.fromString(out.flip().toString());

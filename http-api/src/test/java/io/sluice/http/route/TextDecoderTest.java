@@ -10,7 +10,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TextDecoderTest {
     private static final String JSON = "{\"value\": \"Zoë costs 5 € \ud83d\ude00 \ufeff\"}\n";
@@ -24,21 +24,10 @@ class TextDecoderTest {
         return text.concat(decoder.end()).utf8String();
     }
 
-    @ParameterizedTest(name = "{0}, mark {1}")
-    @CsvSource({
-        "UTF-8, true",
-        "UTF-8, false",
-        "UTF-16LE, true",
-        "UTF-16LE, false",
-        "UTF-16BE, true",
-        "UTF-16BE, false",
-        "UTF-32LE, true",
-        "UTF-32LE, false",
-        "UTF-32BE, true",
-        "UTF-32BE, false"
-    })
-    void theFirstBytesTellWhichUnicodeItIs(String charset, boolean mark) {
-        byte[] bytes = ((mark ? "\ufeff" : "") + JSON).getBytes(Charset.forName(charset));
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+    void aByteOrderMarkNamesTheEncoding(Charset charset) {
+        byte[] bytes = ("\ufeff" + JSON).getBytes(charset);
 
         for (int pieceBytes : new int[] {1, 2, 3, 7, 1_000}) {
             assertThat(decoded(StandardCharsets.UTF_8, bytes, pieceBytes))
@@ -52,10 +41,8 @@ class TextDecoderTest {
         assertThat(decoded(StandardCharsets.UTF_8, new byte[0], 1)).isEmpty();
         assertThat(decoded(StandardCharsets.UTF_8, "7".getBytes(StandardCharsets.UTF_8), 1))
                 .isEqualTo("7");
-        assertThat(decoded(StandardCharsets.UTF_8, "7".getBytes(StandardCharsets.UTF_16LE), 1))
+        assertThat(decoded(StandardCharsets.UTF_8, "\ufeff7".getBytes(StandardCharsets.UTF_16LE), 1))
                 .isEqualTo("7");
-        assertThat(decoded(StandardCharsets.UTF_8, "[]".getBytes(StandardCharsets.UTF_16BE), 1))
-                .isEqualTo("[]");
         assertThat(decoded(StandardCharsets.UTF_8, "\ufeff{}".getBytes(StandardCharsets.UTF_8), 1))
                 .isEqualTo("{}");
     }
@@ -77,8 +64,17 @@ class TextDecoderTest {
     }
 
     @Test
-    void halfACharacterAtTheEndIsNotForgotten() {
+    void utf16WithoutAMarkNeedsItsName() {
         byte[] bytes = "[1]".getBytes(StandardCharsets.UTF_16LE);
+
+        assertThat(decoded(StandardCharsets.UTF_16LE, bytes, 3)).isEqualTo("[1]");
+        assertThatThrownBy(() -> decoded(StandardCharsets.UTF_8, bytes, 3))
+                .hasMessageStartingWith("The body is not UTF-8");
+    }
+
+    @Test
+    void halfACharacterAtTheEndIsNotForgotten() {
+        byte[] bytes = "\ufeff[1]".getBytes(StandardCharsets.UTF_16LE);
 
         assertThatThrownBy(() -> decoded(StandardCharsets.UTF_8, java.util.Arrays.copyOf(bytes, 5), 2))
                 .hasMessageStartingWith("The body is not valid UTF-16LE");

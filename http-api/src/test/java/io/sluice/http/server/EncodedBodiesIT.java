@@ -154,9 +154,7 @@ class EncodedBodiesIT {
         String record = "{\"value\": \"Zoë\"}";
         String body = type.equals(JSON) ? "[" + record + "]" : record;
 
-        for (byte[] bytes : new byte[][] {
-            ("\ufeff" + body).getBytes(UTF_8), ("\ufeff" + body).getBytes(UTF_16LE), body.getBytes(UTF_16LE)
-        }) {
+        for (byte[] bytes : new byte[][] {("\ufeff" + body).getBytes(UTF_8), ("\ufeff" + body).getBytes(UTF_16LE)}) {
             Web.json(send(type, null, bytes, false), 200);
             assertThat(lastValue()).isEqualTo("Zoë");
         }

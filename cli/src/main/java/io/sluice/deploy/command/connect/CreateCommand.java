@@ -172,7 +172,7 @@ final class CreateCommand implements Callable<Integer> {
 
     private Preset preset(DatabaseUrl url) {
         if (url == null) {
-            return new Preset(SettingsFile.read(file, output::warn).settings(), "", List.of());
+            return new Preset(SettingsFile.read(file).settings(), "", List.of());
         }
         return from != null ? Preset.source(name, url, tables) : Preset.sink(name, url, topics);
     }

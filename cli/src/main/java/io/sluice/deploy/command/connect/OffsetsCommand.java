@@ -41,8 +41,7 @@ final class OffsetsCommand implements Callable<Integer> {
         if (reset && file != null) {
             throw CommandFailure.usage("--reset and --file can't be combined");
         }
-        JsonNode wanted =
-                file == null ? null : SettingsFile.read(file, output::warn).json();
+        JsonNode wanted = file == null ? null : SettingsFile.read(file).json();
         Connector connector = new Connector(options.client(), name);
         JsonNode overview = connector.require();
         if (reset || wanted != null) {

@@ -4,8 +4,8 @@ package io.sluice.deploy.command.connect;
 import io.sluice.cluster.config.ConfigKey;
 import io.sluice.connect.secret.DeclaredPasswords;
 import io.sluice.deploy.command.CommandFailure;
-import io.sluice.deploy.command.FirstLine;
 import io.sluice.deploy.command.ProgressLine;
+import io.sluice.deploy.command.TextFile;
 import java.io.Console;
 import java.io.IOException;
 import java.util.Map;
@@ -26,7 +26,7 @@ final class Secret {
             return inherited;
         }
         if (!ProgressLine.isTerminal("in")) {
-            return FirstLine.read("standard input", System.in);
+            return TextFile.firstLine("standard input", System.in);
         }
         Console console = System.console();
         if (console == null) {

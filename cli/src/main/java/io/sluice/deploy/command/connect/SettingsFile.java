@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.sluice.cluster.config.SavedText;
+import io.sluice.cluster.config.SavedText.Comments;
 import io.sluice.deploy.command.CommandFailure;
 import io.sluice.deploy.command.Connection;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** The file of {@code --file}, as editors save it. It may hold secrets, so no message quotes it. */
@@ -31,27 +31,21 @@ record SettingsFile(Path path, SavedText saved) {
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .build();
 
-    static SettingsFile read(Path path, Consumer<String> warnings) {
+    static SettingsFile read(Path path) {
         try (InputStream in = Files.newInputStream(path)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
                 throw wrong(path, "it is larger than 16 MiB");
             }
-            SavedText saved = SavedText.of(bytes);
-            if (saved.isGuessed()) {
-                warnings.accept(SavedText.guessed(path, "its text"));
-            }
-            return new SettingsFile(path, saved);
+            return new SettingsFile(path, SavedText.of(bytes));
         } catch (IOException e) {
             throw CommandFailure.usage("--file: can't read " + path + ": " + Connection.reason(e));
-        } catch (IllegalArgumentException e) {
-            throw wrong(path, e.getMessage());
         }
     }
 
     /** The settings of a connector: properties, a JSON object, or the member {@code config} of one. */
     Map<String, String> settings() {
-        if (!JSON_START.matcher(saved.text()).lookingAt()) {
+        if (!saved.startsWith(JSON_START)) {
             try {
                 return new LinkedHashMap<>(saved.properties());
             } catch (IllegalArgumentException e) {
@@ -76,11 +70,13 @@ record SettingsFile(Path path, SavedText saved) {
 
     JsonNode json() {
         try {
-            JsonNode root = JSON.readTree(saved.text());
+            JsonNode root = JSON.readTree(saved.text(Comments.SLASHES));
             if (!root.isObject()) {
                 throw wrong(path, "it must be one JSON object");
             }
             return root;
+        } catch (IllegalArgumentException e) {
+            throw wrong(path, e.getMessage());
         } catch (JsonProcessingException e) {
             JsonLocation at = e.getLocation();
             throw wrong(

@@ -9,7 +9,6 @@ import io.sluice.schemas.lookup.SchemaType;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
@@ -54,8 +53,8 @@ final class NewSchema {
                 + (normalizes ? "&normalize=true" : "");
     }
 
-    ObjectNode body(Consumer<String> warnings) {
-        SchemaFile schema = SchemaFile.read(file, type, warnings);
+    ObjectNode body() {
+        SchemaFile schema = SchemaFile.read(file, type);
         // In the order of the imports, as serializers send them.
         Map<String, Reference> all = new LinkedHashMap<>();
         schema.imports().forEach(path -> all.put(path, new Reference(path, path, LATEST)));

@@ -3,6 +3,7 @@ package io.sluice.deploy.command.schemas;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.sluice.cluster.config.SavedText.Comments;
 import io.sluice.deploy.command.CommandFailure;
 import io.sluice.deploy.command.TextFile;
 import io.sluice.schemas.Json;
@@ -12,7 +13,6 @@ import io.sluice.schemas.lookup.SchemaType;
 import io.sluice.schemas.protobuf.ProtobufSchema;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Consumer;
 
 /** The file of a schema, as editors save it. */
 record SchemaFile(SchemaType type, String text) {
@@ -20,8 +20,8 @@ record SchemaFile(SchemaType type, String text) {
      * @param name {@code -} for standard input
      * @param type null if the file's ending decides
      */
-    static SchemaFile read(String name, SchemaType type, Consumer<String> warnings) {
-        TextFile file = TextFile.read(name, warnings);
+    static SchemaFile read(String name, SchemaType type) {
+        TextFile file = TextFile.read(name, Comments.SLASHES);
         try {
             if (file.text().isBlank()) {
                 throw new IllegalArgumentException("it is empty");

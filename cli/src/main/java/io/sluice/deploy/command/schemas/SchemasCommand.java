@@ -32,8 +32,7 @@ public final class SchemasCommand {
             @Option(names = "--version", paramLabel = "N", description = "In the mode IMPORT: the version.")
                     Integer version)
             throws Exception {
-        ObjectNode body =
-                schema.body(output::warn).put("id", id).put("version", version).removeNulls();
+        ObjectNode body = schema.body().put("id", id).put("version", version).removeNulls();
         RemoteRegistry registry = options.registry();
         List<Integer> before = registry.versions(schema.subject(), false);
         JsonNode registered = registry.call("POST", schema.path(), body);
@@ -47,7 +46,7 @@ public final class SchemasCommand {
 
     @Command(description = "Test whether a schema is compatible with a subject. The exit code is 1 if it is not.")
     int check(@Mixin RegistryOptions options, @Mixin Output output, @Mixin NewSchema schema) throws Exception {
-        ObjectNode body = schema.body(output::warn);
+        ObjectNode body = schema.body();
         RemoteRegistry registry = options.registry();
         JsonNode answer = registry.call("POST", "/compatibility" + schema.path(), body);
         boolean compatible = answer.path("is_compatible").asBoolean();

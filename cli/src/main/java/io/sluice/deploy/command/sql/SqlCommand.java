@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.command.sql;
 
+import io.sluice.cluster.config.SavedText.Comments;
 import io.sluice.deploy.command.BundledProgram;
 import io.sluice.deploy.command.CommandFailure;
 import io.sluice.deploy.command.Connection;
@@ -83,9 +84,9 @@ public final class SqlCommand implements Callable<Integer> {
         }
         List<TextFile> scripts = new ArrayList<>();
         texts.forEach(text -> scripts.add(new TextFile("", requireDecoded("-e", text))));
-        scriptFiles.forEach(file -> scripts.add(TextFile.read(file.toString(), output::warn)));
+        scriptFiles.forEach(file -> scripts.add(TextFile.read(file.toString(), Comments.SQL)));
         if (scripts.isEmpty() && !ProgressLine.isTerminal("in")) {
-            scripts.add(TextFile.read("-", output::warn));
+            scripts.add(TextFile.read("-", Comments.SQL));
         }
         return scripts;
     }

@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,8 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SettingsFileTest {
-    private final List<String> warnings = new ArrayList<>();
-
     @TempDir
     private Path folder;
 
@@ -34,12 +31,12 @@ class SettingsFileTest {
     void everyFormAndEncodingGivesTheSameSettings(String text) throws IOException {
         String windows = "\uFEFF" + text.replace("\n", "\r\n");
 
-        for (byte[] bytes : List.of(
-                text.getBytes(UTF_8), windows.getBytes(UTF_8), windows.getBytes(UTF_16LE), text.getBytes(ISO_8859_1))) {
+        for (byte[] bytes : List.of(text.getBytes(UTF_8), windows.getBytes(UTF_8), windows.getBytes(UTF_16LE))) {
             assertThat(read(bytes)).isEqualTo(Map.of("topic", "grüße", "rate", "1.50"));
         }
 
-        assertThat(warnings).singleElement().asString().contains("Latin-1");
+        assertThatThrownBy(() -> read(text.getBytes(ISO_8859_1)))
+                .hasMessageMatching(".*settings: line [23] is not UTF-8.*");
     }
 
     @ParameterizedTest
@@ -61,7 +58,6 @@ class SettingsFileTest {
     }
 
     private Map<String, String> read(byte[] bytes) throws IOException {
-        return SettingsFile.read(Files.write(folder.resolve("settings"), bytes), warnings::add)
-                .settings();
+        return SettingsFile.read(Files.write(folder.resolve("settings"), bytes)).settings();
     }
 }

@@ -12,16 +12,12 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SchemaFileTest {
-    private final List<String> warnings = new ArrayList<>();
-
     @TempDir
     private Path folder;
 
@@ -36,13 +32,11 @@ class SchemaFileTest {
             })
     void theEndingShowsTheType(String name, String text, SchemaType type) throws IOException {
         assertThat(read(name, text, UTF_8).type()).isEqualTo(type);
-        assertThat(warnings).isEmpty();
     }
 
     @Test
-    void latin1IsReadWithAWarning() throws IOException {
-        assertThat(read("a.proto", "// Größe", ISO_8859_1).text()).isEqualTo("// Größe");
-        assertThat(warnings).singleElement().asString().contains("read as Latin-1");
+    void aCommentMayHaveAnyEncoding() throws IOException {
+        assertThat(read("a.proto", "// Köln", ISO_8859_1).text()).isEqualTo("// K\uFFFDln");
     }
 
     @ParameterizedTest
@@ -50,8 +44,8 @@ class SchemaFileTest {
             delimiter = '|',
             value = {
                 "a.avsc | '' | UTF-8 | it is empty",
-                "a.avsc | \"int\" | UTF-16LE | UTF-16 without a byte-order mark",
-                "a.avsc | \"€\" | windows-1252 | line 1 is neither UTF-8 nor Latin-1",
+                "a.avsc | \"int\" | UTF-16LE | line 1 is not UTF-8",
+                "a.avsc | \"€\" | windows-1252 | line 1 is not UTF-8",
                 "a.txt | \"int\" | UTF-8 | add --type",
                 "a.avdl | protocol A {} | UTF-8 | Avro IDL",
                 "a.json | {\"schema\": \"{}\"} | UTF-8 | jq -r .schema"
@@ -70,6 +64,6 @@ class SchemaFileTest {
 
     private SchemaFile read(String name, String text, Charset charset) throws IOException {
         return SchemaFile.read(
-                Files.writeString(folder.resolve(name), text, charset).toString(), null, warnings::add);
+                Files.writeString(folder.resolve(name), text, charset).toString(), null);
     }
 }

@@ -7,6 +7,7 @@ import io.sluice.deploy.command.Cli;
 import io.sluice.deploy.command.Cli.Said;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -74,7 +75,7 @@ class SqlCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, \uFEFF", "UTF-16LE, \uFEFF", "UTF-16BE, \uFEFF", "ISO-8859-1, ''"})
+    @CsvSource({"UTF-8, \uFEFF", "UTF-16LE, \uFEFF", "UTF-16BE, \uFEFF", "UTF-8, ''"})
     void aMistakeIsShownAtItsPlaceInTheFile(String encoding, String mark, @TempDir Path folder) throws IOException {
         String script = (mark == null ? "" : mark) + "-- one\r\nSHOW TYPES; INSERT\r\n\t'\u00e9' oops;\r\nSHOW TYPES;";
         Path file = Files.writeString(folder.resolve("a.sql"), script, Charset.forName(encoding));
@@ -86,6 +87,17 @@ class SqlCommandTest {
         assertThat(said.err()).endsWith("a.sql, line 3, column 6: Not here.\n   '\u00e9' oops;\n       ^\n");
         assertThat(said.exitCode()).isEqualTo(1);
         assertThat(node.requests()).hasSize(2);
+    }
+
+    @Test
+    void aScriptInLatin1IsRefusedBeforeItRuns(@TempDir Path folder) throws IOException {
+        String script = "SHOW TYPES; -- f\u00fcr alle\nINSERT '\u00e9';";
+        Path file = Files.writeString(folder.resolve("a.sql"), script, StandardCharsets.ISO_8859_1);
+
+        Said said = sql("", "-f", file.toString());
+
+        assertThat(said.err()).endsWith("a.sql: line 2 is not UTF-8; save the file as UTF-8\n");
+        assertThat(node.requests()).isEmpty();
     }
 
     @ParameterizedTest

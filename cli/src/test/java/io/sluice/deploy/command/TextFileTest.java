@@ -9,13 +9,13 @@ import java.nio.charset.Charset;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class FirstLineTest {
+class TextFileTest {
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
-    void aPasswordInUtf16IsNotCutAtTheByteOfALineFeed(Charset charset) throws IOException {
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+    void aPasswordIsNotCutAtTheByteOfALineFeed(Charset charset) throws IOException {
         // One of the two bytes of Ċ is 0x0A.
         var in = new ByteArrayInputStream("\uFEFFaĊb\r\nmore\r\n".getBytes(charset));
 
-        assertThat(FirstLine.read("password", in)).isEqualTo("aĊb");
+        assertThat(TextFile.firstLine("password", in)).isEqualTo("aĊb");
     }
 }
