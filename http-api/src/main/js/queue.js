@@ -83,21 +83,14 @@ class Queue {
   #onFrame(frame) {
     const { type, code, message } = frame;
     if (type === 'records') frame.records.forEach((record) => this.#deliver(frame, record));
-    else if (type === 'acked') this.#answers.shift()?.settle();
-    else if (code === 'ACK_REFUSED') this.#answers.shift()?.settle(new SluiceError(code, message));
-    else if (code === 'MALFORMED_FRAME' && this.#answers.some((answer) => answer.delayed)) this.#refuseOldestDelay();
+    else if (type === 'acked') this.#answers.shift()?.();
+    else if (code === 'ACK_REFUSED') this.#answers.shift()?.(new SluiceError(code, message));
     else if (type === 'error') this.#link.error(new SluiceError(code, message), frame.fatal, this.#running);
     else if (type === 'subscribed') {
       this.#running = true;
       this.#options.onSubscribed?.();
     }
     this.#advance();
-  }
-
-  /** An older node takes a frame with a delay for malformed, and may say so before it answers earlier ones. */
-  #refuseOldestDelay() {
-    const [oldest] = this.#answers.splice(this.#answers.findIndex((answer) => answer.delayed), 1);
-    oldest.settle(new SluiceError('ACK_REFUSED', 'the node is too old for delays: upgrade it'));
   }
 
   #deliver({ topic, partition, lock }, record) {
@@ -128,17 +121,16 @@ class Queue {
       }
       clearTimeout(this.#held.get(delivery));
       this.#link.send({ type: 'ack', id: 's', topic, partition, [outcome]: [[offset, offset]], delay });
-      const delayed = delay !== undefined;
       const settle = (error) => {
         clearTimeout(this.#held.get(delivery));
         const locked = this.#held.delete(delivery) || !error;
         if (locked && outcome === 'renew') this.#hold(delivery);
-        if (delayed && error?.code === 'ACK_REFUSED') this.#refused.add(delivery);
+        if (delay !== undefined && error?.code === 'ACK_REFUSED') this.#refused.add(delivery);
         if (error) reject(error);
         else resolve();
       };
       // the node answers in order
-      this.#answers.push({ settle, delayed });
+      this.#answers.push(settle);
     });
     done.catch((error) => this.#link.tell(error));
     return done;
@@ -153,7 +145,7 @@ class Queue {
     this.#held.clear();
     this.#refused = new WeakSet();
     this.#answers.splice(0)
-      .forEach((answer) => answer.settle(new SluiceError('CONNECTION_LOST', 'the record may be delivered again')));
+      .forEach((settle) => settle(new SluiceError('CONNECTION_LOST', 'the record may be delivered again')));
     if (this.#over || !this.#left) this.#link.close();
   }
 

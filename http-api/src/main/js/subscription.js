@@ -132,9 +132,7 @@ export class Subscription {
     this.#usedRecords = this.#usedBytes = 0;
     this.#link.send({
       type: 'subscribe', id: 's', topics, filter, fields, policy, key, value, isolation,
-      // Older nodes refuse members that they do not know.
-      ...(conflate && { conflate }),
-      ...(onCaughtUp && { caught_up: true }),
+      conflate: Boolean(conflate), caught_up: Boolean(onCaughtUp),
       from: this.#received && !from?.group && !this.#snapshots
         ? { offsets: this.#received, ids: this.#receivedIds, otherwise: 'earliest' }
         : from,
@@ -230,12 +228,6 @@ export class Subscription {
   }
 
   #onError(error, fatal) {
-    if (!this.#running && this.#receivedIds && error.code === 'MALFORMED_FRAME') {
-      // a node of an earlier version knows no ids
-      this.#receivedIds = undefined;
-      this.#begin();
-      return;
-    }
     if (!fatal && this.#committing) {
       this.#committed(error);
       return;

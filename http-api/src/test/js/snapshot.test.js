@@ -128,7 +128,7 @@ test('snapshots that fail before they are complete use up the retries', async (t
   await assert.rejects(records.next(), { code: 'SNAPSHOT_EXPIRED' });
 });
 
-test('new members are sent only when they are asked for', async (t) => {
+test('the options conflate and onCaughtUp reach the node', async (t) => {
   const node = new FakeNode(t);
 
   for (const options of [{ conflate: false }, { conflate: true, onCaughtUp() {} }]) {
@@ -137,7 +137,7 @@ test('new members are sent only when they are asked for', async (t) => {
   }
 
   assert.deepEqual(node.sockets.map(({ sent: [first] }) => [first.conflate, first.caught_up]),
-    [[undefined, undefined], [true, true]]);
+    [[false, false], [true, true]]);
 });
 
 test('a table is connected only while it has listeners, and StrictMode costs no connection', async (t) => {

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -18,11 +17,9 @@ import java.util.function.Consumer;
  * Thread-safe.
  */
 final class AckChannel {
-    private record Pending(ClientFrame.Ack ack, CompletableFuture<Void> answer) {}
-
     private final ClientSettings settings;
     private final Consumer<ClientFrame> out;
-    private final Queue<Pending> unanswered = new ArrayDeque<>();
+    private final Queue<CompletableFuture<Void>> unanswered = new ArrayDeque<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private long unsettled;
     private boolean closing;
@@ -51,7 +48,7 @@ final class AckChannel {
             return CompletableFuture.failedFuture(lost());
         }
         CompletableFuture<Void> answer = new CompletableFuture<>();
-        unanswered.add(new Pending(ack, answer));
+        unanswered.add(answer);
         unsettled -= settles ? 1 : 0;
         out.accept(ack);
         return answer;
@@ -59,26 +56,8 @@ final class AckChannel {
 
     /** @param refusal null if the node has confirmed the oldest acknowledgement */
     synchronized void answered(SluiceException refusal) {
-        answer(unanswered.peek(), refusal);
-    }
-
-    /**
-     * An older node takes a frame with a delay for malformed, and may say so before it answers earlier ones.
-     *
-     * @return whether such a frame was waiting for its answer
-     */
-    synchronized boolean refuseOldestDelay() {
-        Optional<Pending> delayed =
-                unanswered.stream().filter(each -> each.ack().delayMs() != null).findFirst();
-        delayed.ifPresent(oldest -> answer(
-                oldest,
-                new SluiceException(SluiceException.ACK_REFUSED, "the node is too old for delays: upgrade it")));
-        return delayed.isPresent();
-    }
-
-    private void answer(Pending pending, SluiceException refusal) {
-        if (unanswered.remove(pending)) {
-            complete(pending.answer(), refusal);
+        if (!unanswered.isEmpty()) {
+            complete(unanswered.remove(), refusal);
         }
         if (closing) {
             close();
@@ -106,7 +85,7 @@ final class AckChannel {
     synchronized void abort() {
         LiveStream.stop(deadline);
         while (!unanswered.isEmpty()) {
-            complete(unanswered.remove().answer(), lost());
+            complete(unanswered.remove(), lost());
         }
         closed.complete(null);
     }

@@ -65,21 +65,18 @@ final class ClientFrameWriter {
 
     private static void begin(CborWriter out, ClientFrame.Begin begin) {
         Subscribe what = begin.what();
-        // Older nodes refuse members that they do not know.
-        int optional = (what.filter() == null ? 0 : 1) + (what.conflates() ? 1 : 0) + (what.notifiesCaughtUp() ? 1 : 0);
-        out.map(10 + optional).text("type").text("subscribe").text("id").text(begin.id());
+        out.map(what.filter() == null ? 12 : 13)
+                .text("type")
+                .text("subscribe")
+                .text("id")
+                .text(begin.id());
         topics(out, what.topics());
         out.text("from");
         from(out, begin.from(), begin.queue());
         if (what.filter() != null) {
             out.text("filter").text(what.filter());
         }
-        if (what.conflates()) {
-            out.text("conflate").bool(true);
-        }
-        if (what.notifiesCaughtUp()) {
-            out.text("caught_up").bool(true);
-        }
+        out.text("conflate").bool(what.conflates()).text("caught_up").bool(what.notifiesCaughtUp());
         out.text("fields").array(what.fields().size());
         for (Subscribe.Field field : what.fields()) {
             out.text(field.onWire());

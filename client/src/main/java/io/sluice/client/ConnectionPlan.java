@@ -57,11 +57,6 @@ final class ConnectionPlan {
         return nodes.size();
     }
 
-    /** Whether there is another node to try. */
-    boolean hasOthers() {
-        return nodes.size() > 1;
-    }
-
     /** A connection does what it is for. */
     void succeeded() {
         attempts = 0;

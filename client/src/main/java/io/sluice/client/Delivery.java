@@ -54,8 +54,8 @@ public final class Delivery {
 
     /**
      * Returns the record to the queue for another attempt after a delay, which replaces the backoff of the group. The
-     * result fails with {@code ACK_REFUSED} if the delay exceeds {@code sluice.share.delay.max.ms}, or if the cluster is
-     * too old for delays. The record then stays locked.
+     * result fails with {@code ACK_REFUSED} if the delay exceeds {@code sluice.share.delay.max.ms}. The record
+     * then stays locked.
      *
      * @throws IllegalArgumentException if the delay is negative, or 2^53 milliseconds or more
      */

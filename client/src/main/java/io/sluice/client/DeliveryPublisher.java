@@ -109,8 +109,7 @@ public final class DeliveryPublisher implements Flow.Publisher<Delivery>, org.re
                 work.accept(delivery);
                 subscription.request(1);
             } catch (RuntimeException | Error e) {
-                // Older nodes do not count a closed connection as an attempt. There, this record would stop every
-                // worker.
+                // After the last delivery of a limit the connection lingers, and would keep the record locked.
                 delivery.release().exceptionally(failure -> null).join();
                 onError(e);
             }

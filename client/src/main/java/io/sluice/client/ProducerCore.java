@@ -33,7 +33,6 @@ final class ProducerCore implements ConnectionEvents {
     private static final Set<String> RETRIABLE =
             Set.of("NO_LEADER", "NOT_ENOUGH_REPLICAS", "TIMED_OUT", "BUSY", "NOT_READY", "INTERNAL");
 
-    private static final String LED_ELSEWHERE = "LED_ELSEWHERE";
     private static final String OUT_OF_ORDER = "OUT_OF_ORDER";
     private static final long FIRST_ESTIMATE_BYTES = 1024;
 
@@ -288,8 +287,7 @@ final class ProducerCore implements ConnectionEvents {
             refusals.succeeded();
         }
         acknowledge();
-        boolean elsewhere = error.code().equals(LED_ELSEWHERE) && plan.hasOthers();
-        if (elsewhere || batch.isAppended()) {
+        if (batch.isAppended()) {
             // the node would wait for this batch to come again, though nothing of it is missing: a new connection does
             // not
             reconnect(error.code(), error.message(), plan.failed());

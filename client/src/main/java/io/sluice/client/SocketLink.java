@@ -212,10 +212,6 @@ final class SocketLink implements WebSocket.Listener {
             acks.answered(null);
         } else if (frame instanceof ServerFrame.Error error && error.code().equals(SluiceException.ACK_REFUSED)) {
             acks.answered(new SluiceException(error.code(), error.message()));
-        } else if (frame instanceof ServerFrame.Error error
-                && error.code().equals("MALFORMED_FRAME")
-                && !error.fatal()) {
-            return acks.refuseOldestDelay();
         } else if (frame instanceof ServerFrame.Error error) {
             if (error.fatal()) {
                 acks.abort();

@@ -434,17 +434,9 @@ final class SubscriptionCore implements PublisherCore {
     }
 
     private void onError(ServerFrame.Error error) {
-        boolean running = state == State.RUNNING;
-        if (!running && !topicIds.isEmpty() && error.code().equals("MALFORMED_FRAME")) {
-            // a node of an earlier version knows no ids
-            topicIds = Map.of();
-            state = State.CONNECTING;
-            onOpened();
-            return;
-        }
         if (error.fatal() && RETRIABLE.contains(error.code())) {
             retry(error.code() + ": " + error.message(), plan.failed());
-        } else if (error.fatal() || !running) {
+        } else if (error.fatal() || state != State.RUNNING) {
             fail(error.code(), error.message());
         } else {
             out.listener().onWarning(new SluiceException(error.code(), error.message(), positions()));

@@ -36,7 +36,7 @@ class ClientFrameWriterTest {
         assertThat(written(new ClientFrame.Begin("s", what, from, 10, 20))).isEqualTo(JSON.readTree("""
                                 {"type":"subscribe","id":"s","topics":["orders"],
                                  "from":{"offsets":{"orders":{"0":5,"11":7},"x":{"1":0}},"ids":{"orders":"9Fy0n1dIQYmUzQ2Yt3uWVg"},"otherwise":"earliest"},
-                                 "filter":"key startsWith 'a'","fields":["key","timestamp"],"policy":"drop",
+                                 "filter":"key startsWith 'a'","fields":["key","timestamp"],"policy":"drop","conflate":false,"caught_up":false,
                                  "isolation":"read_uncommitted","key":"base64","value":"base64","credit":{"records":10,"bytes":20}}"""));
     }
 

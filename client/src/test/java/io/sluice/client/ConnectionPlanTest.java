@@ -85,7 +85,7 @@ class ConnectionPlanTest {
         plan.sentTo(List.of(URI.create("ws://127.0.0.1:2/v1/subscribe")));
 
         assertThat(plan.current()).isEqualTo(secure);
-        assertThat(plan.hasOthers()).isFalse();
+        assertThat(plan.size()).isOne();
     }
 
     @Test

@@ -33,7 +33,6 @@ class ProducerCorePropertyTest {
         int given;
         boolean connecting;
         boolean connected;
-        int target;
         boolean ended;
         Long completed;
         Throwable failure;
@@ -41,7 +40,7 @@ class ProducerCorePropertyTest {
         World(long seed) {
             random = new Random(seed);
             int count = 1 + random.nextInt(3);
-            node = new SimulatedProduceNode(random, 1 + random.nextInt(4), count);
+            node = new SimulatedProduceNode(random, 1 + random.nextInt(4));
             window = 1L + random.nextInt(40);
             ConnectionPlan.BackOff backOff = new ConnectionPlan.BackOff(1, 10, Integer.MAX_VALUE);
             List<URI> nodes = new ArrayList<>();
@@ -63,7 +62,6 @@ class ProducerCorePropertyTest {
                     .as("connects twice\n%s", history)
                     .isFalse();
             connecting = true;
-            target = Character.digit(to.getHost().charAt(4), 10);
         }
 
         @Override
@@ -148,7 +146,7 @@ class ProducerCorePropertyTest {
             if (connecting) {
                 connecting = false;
                 connected = true;
-                node.connected(target);
+                node.connected();
                 core.onOpened();
             } else if (!node.answers.isEmpty()) {
                 ServerFrame frame = node.answers.remove(0);

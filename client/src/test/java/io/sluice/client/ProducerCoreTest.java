@@ -203,23 +203,6 @@ class ProducerCoreTest {
                 .containsExactly("acknowledged #7 0@5", "acknowledged #8 1@9", "disconnect", "retry after 100");
     }
 
-    @Test
-    void whatAnotherNodeLeadsIsTakenThere() {
-        run(Produce.toTheirTopics(), "ws://a/v1/produce", "ws://b/v1/produce");
-        give(2);
-        done.clear();
-        refuse("b0", "LED_ELSEWHERE", at(0, 5), not(1, "LED_ELSEWHERE"));
-        core.onRetryDue();
-        assertThat(done).containsExactly("disconnect", "retry after 100", "connect b");
-    }
-
-    @Test
-    void whatAnotherNodeLeadsFailsWhereThereIsNoOther() {
-        give(1);
-        refuse("b7", "LED_ELSEWHERE");
-        assertFailed("LED_ELSEWHERE");
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"UNKNOWN_TOPIC", "OUT_OF_ORDER", "REFUSED_RECORD", "TOO_LARGE", "SOMETHING_NEW"})
     void whatIsRefusedForGoodFails(String code) {

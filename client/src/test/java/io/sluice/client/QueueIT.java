@@ -16,15 +16,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Deliveries and sessions against a scripted node. It confirms accept and release, refuses reject, knows no delays, and drops the connection at a renewal. */
+/** Deliveries and sessions against a scripted node. It confirms accept and release, refuses reject, and drops the connection at a renewal. */
 @Timeout(300)
 class QueueIT {
     private final FakeTopics topics = new FakeTopics(Map.of("orders", 1), 3, null);
     private final FakeServer server = new FakeServer((connection, frame) -> {
         topics.onFrame(connection, frame);
-        if (frame.has("delay")) {
-            connection.send(FakeTopics.error("MALFORMED_FRAME", false));
-        } else if (frame.has("accept") || frame.has("release")) {
+        if (frame.has("accept") || frame.has("release")) {
             connection.send(FakeTopics.frame("acked"));
         } else if (frame.has("reject")) {
             connection.send(FakeTopics.error("ACK_REFUSED", false));
@@ -73,14 +71,12 @@ class QueueIT {
     }
 
     @Test
-    void aDelayThatAnOlderNodeDoesNotKnowIsRefused() throws Exception {
+    void aReleaseCarriesItsDelay() throws Exception {
         List<Delivery> held = new CopyOnWriteArrayList<>();
-        work(2, held::add).get();
+        work(1, held::add).get();
 
-        var delayed = held.get(0).release(Duration.ofSeconds(2));
-        held.get(1).accept().get();
+        held.get(0).release(Duration.ofSeconds(2)).get();
 
-        assertThatThrownBy(delayed::get).hasMessageContaining("too old for delays");
         assertThat(topics.received).anyMatch(frame -> frame.path("delay").asInt() == 2000);
     }
 

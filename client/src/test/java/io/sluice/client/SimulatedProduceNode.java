@@ -11,14 +11,13 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * The partitions of a topic on some nodes, and what they answer to one named producer, without sockets, as docs/reference/websocket.md says: a number stands for its
- * record, behind a frame that failed nothing is taken until it comes again, only the leader of a partition takes records. Refusals, of all or a part of a
+ * The partitions of a topic, and what a node answers to one named producer, without sockets, as docs/reference/websocket.md says: a number stands for its
+ * record, behind a frame that failed nothing is taken until it comes again. Refusals, of all or a part of a
  * frame, at random. What was appended stays when the connection is lost; the answer does not.
  */
 final class SimulatedProduceNode {
     private final Random random;
     private final int partitions;
-    private final int nodes;
 
     /** Of each partition the values, in order. */
     final Map<Integer, List<String>> log = new HashMap<>();
@@ -33,16 +32,13 @@ final class SimulatedProduceNode {
 
     private final List<ClientFrame.Produce> arrived = new ArrayList<>();
     private long failed = -1;
-    private int connectedTo;
 
-    SimulatedProduceNode(Random random, int partitions, int nodes) {
+    SimulatedProduceNode(Random random, int partitions) {
         this.random = random;
         this.partitions = partitions;
-        this.nodes = nodes;
     }
 
-    void connected(int node) {
-        connectedTo = node;
+    void connected() {
         failed = -1;
     }
 
@@ -84,14 +80,12 @@ final class SimulatedProduceNode {
         for (int i = 0; i < frame.records().size(); i++) {
             Record record = frame.records().get(i);
             int partition = partition(record);
-            String refusal = partition % nodes != connectedTo
-                    ? "LED_ELSEWHERE"
-                    : refusing.contains(partition) || random.nextInt(60) == 0 ? "TIMED_OUT" : null;
+            String refusal = refusing.contains(partition) || random.nextInt(60) == 0 ? "TIMED_OUT" : null;
             // all of one partition or none
             if (refusal != null
                     && (!refusing.isEmpty() || results.stream().noneMatch(p -> p.partition() == partition))) {
                 refusing.add(partition);
-                code = code == null || refusal.equals("LED_ELSEWHERE") ? refusal : code;
+                code = refusal;
                 results.add(new ServerFrame.Placed(partition, -1, false, refusal));
             } else {
                 long number = frame.sequence() + i;

@@ -358,22 +358,19 @@ class SubscriptionCoreTest {
     }
 
     @Test
-    void aNodeOfAnEarlierVersionIsToldNoIds() {
+    void aReconnectSendsTheIdsOfTheTopics() {
         // Given
         String ids = "t@aaaaaaaaaaaaaaaaaaaaaa:0=7";
         core.onFrame(subscribed(ids));
         core.onLost("gone");
         core.onRetryDue();
         done.clear();
-        core.onOpened();
 
         // When
-        core.onFrame(new ServerFrame.Error("s", "MALFORMED_FRAME", "from.ids: unknown field", false, List.of()));
+        core.onOpened();
 
         // Then
-        assertThat(done)
-                .containsExactly(
-                        "begin Offsets[positions=" + ids + "] 0/1000", "begin Offsets[positions=t:0=7] 0/1000");
+        assertThat(done).containsExactly("begin Offsets[positions=" + ids + "] 0/1000");
     }
 
     @Test

@@ -323,41 +323,6 @@ class SluiceJsIT {
     }
 
     @Test
-    void aNodeOfAnEarlierVersionIsToldNoIds() throws Exception {
-        // Given: the first connection is to a node that tells ids, the second to one that refuses them
-        NodeScript node = node("""
-                import { subscribe } from './sluice.mjs';
-                let connections = 0;
-                class Fake {
-                  readyState = 1;
-                  #newer = !connections++;
-                  constructor() { setTimeout(() => this.onopen()); }
-                  #say(frame) { setTimeout(() => this.onmessage({ data: JSON.stringify({ id: 's', ...frame }) })); }
-                  send(text) {
-                    const { type, from } = JSON.parse(text);
-                    if (type !== 'subscribe') return;
-                    console.log(Object.keys(from).join());
-                    if (from.ids) {
-                      this.#say({ type: 'error', code: 'MALFORMED_FRAME', message: 'from.ids: unknown field', fatal: false });
-                      return;
-                    }
-                    this.#say({ type: 'subscribed', positions: { t: { 0: 5 } }, ids: this.#newer ? { t: '9Fy0n1dIQYmUzQ2Yt3uWVg' } : undefined });
-                    if (this.#newer) setTimeout(() => this.onclose({ code: 1006 }), 50);
-                    else this.#say({ type: 'records', topic: 't', partition: 0, next: 6, bytes: 0, records: [{ o: 5 }] });
-                  }
-                  close() { this.readyState = 3; }
-                }
-
-                const records = subscribe('http://node/', { topic: 't', from: { offsets: { t: { 0: 5 } } }, WebSocket: Fake });
-                console.log((await records.next()).value.offset);
-                records.close();
-                """);
-
-        // When, Then
-        assertThat(node.output()).containsExactly("offsets", "offsets,ids,otherwise", "offsets,otherwise", "5");
-    }
-
-    @Test
     void whatPassesIsTriedAgainFromTheFirstTimeOn() throws Exception {
         // Given
         Subscriptions log = failing(3, SubscriptionException.Code.LEADER_NOT_AVAILABLE, new FakeLog(1, 5, 1));
