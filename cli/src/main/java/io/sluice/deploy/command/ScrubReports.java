@@ -99,8 +99,7 @@ record ScrubReports(List<ScrubReport> nodes, List<Integer> missing) {
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         nodes.forEach(node -> lines.add("node " + node.node() + ": " + describe(node.check())));
-        missing.forEach(node ->
-                lines.add("node " + node + ": not checked; it is down, serves no HTTP, or runs an older version"));
+        missing.forEach(node -> lines.add("node " + node + ": not checked; it is down, or serves no HTTP"));
         for (ScrubReport node : nodes) {
             node.unchecked()
                     .forEach(one -> lines.add(

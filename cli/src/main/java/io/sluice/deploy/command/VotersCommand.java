@@ -14,7 +14,6 @@ import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.DuplicateVoterException;
 import org.apache.kafka.common.errors.RetriableException;
-import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.errors.VoterNotFoundException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -93,11 +92,7 @@ final class VotersCommand implements Callable<Integer> {
 
     /** The last step of an interrupted run may not be in force yet. A duplicate is reported only when it is. */
     private void awaitEarlierChange(Admin admin) throws Exception {
-        try {
-            retrying(() -> send(admin, new Step(true, target.get(0))));
-        } catch (UnsupportedVersionException beforeUpgrade) {
-            // These voters have never changed.
-        }
+        retrying(() -> send(admin, new Step(true, target.get(0))));
     }
 
     private Void send(Admin admin, Step step) throws Exception {

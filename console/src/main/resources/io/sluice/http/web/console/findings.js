@@ -91,7 +91,7 @@ function damage({ scrub, nodes: all, late }) {
     ...reports.map(({ node, unchecked }) => unchecked.length > 0 && finding('warn',
       `Node ${node} could not check ${plural(unchecked.length, 'replica')}`, 'Run sluice cluster scrub --status.')),
     ...unknown.map((/** @type {any} */ { node }) => finding('warn', `The logs of node ${node} could not be checked`,
-      'It may be starting, serve no HTTP, or run an older version.')),
+      'It may be starting, or serve no HTTP.')),
   ];
 }
 
