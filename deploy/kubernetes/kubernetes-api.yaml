@@ -68,7 +68,7 @@ data:
   # The check of the next upgrade or rollback compares with these.
   NODES: "3"
   VOTERS: "3"
-  NETWORK: "tls=false discovery=kubernetes-api clusterDomain=cluster.local"
+  NETWORK: "tls=false discovery=kubernetes-api clusterDomain=cluster.local baseline=15"
   SECRETS: ""
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -68,7 +68,7 @@ data:
   # The check of the next upgrade or rollback compares with these.
   NODES: "3"
   VOTERS: "3"
-  NETWORK: "tls=false discovery=static clusterDomain=cluster.local"
+  NETWORK: "tls=false discovery=static clusterDomain=cluster.local baseline=15"
   SECRETS: ""
 ---
 # The DNS names of the pods. A node needs the others before it is ready, so names are there as soon as pods are.

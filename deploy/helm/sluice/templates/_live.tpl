@@ -1,5 +1,8 @@
 {{/* SPDX-License-Identifier: Apache-2.0 */}}
 
+{{/* Nodes run together only if they have the same baseline. It must equal MetadataLevels.BASELINE of the image. */}}
+{{- define "sluice.baseline" -}}15{{- end -}}
+
 {{/* What the ConfigMap tells the check of the next upgrade or rollback. */}}
 {{- define "sluice.record" -}}
 NODES: {{ int .Values.nodes | quote }}
@@ -12,37 +15,29 @@ SECRETS: {{ list (.Values.tls).secretName (.Values.admin).secretName | compact |
 {{- define "sluice.network" -}}
 {{- $tls := include "sluice.property" (list (first .) "sluice.cluster.tls") | default "false" | lower -}}
 {{- $discovery := include "sluice.property" (list (first .) "sluice.cluster.discovery") | default "static" -}}
-tls={{ $tls }} discovery={{ $discovery }} clusterDomain={{ last . }}
+tls={{ $tls }} discovery={{ $discovery }} clusterDomain={{ last . }} baseline={{ include "sluice.baseline" . }}
 {{- end -}}
 
 {{- define "sluice.stopFirst" -}}
 needs all pods stopped. Run kubectl -n {{ .Release.Namespace }} delete statefulset {{ include "sluice.fullname" . }} --cascade=foreground, which keeps the volumes, and try again
 {{- end -}}
 
+{{- define "sluice.otherBaseline" -}}
+the running pods can't join those of this build, so the upgrade {{ include "sluice.stopFirst" . }}
+{{- end -}}
+
 {{/*
 The release before this upgrade, as JSON.
   installed  whether Kubernetes has it
   set        its StatefulSet
-  shared     the settings that the pods of an earlier chart read from the ConfigMap
-  before     its record. An earlier chart wrote none, and what is unknown counts as unchanged.
+  before     its record. Without one, the values count as unchanged.
+  joinable   whether its record has the baseline of this chart
 */}}
 {{- define "sluice.live" -}}
 {{- $name := include "sluice.fullname" . -}}
 {{- $set := include "sluice.lookup" (list . "apps/v1" "StatefulSet" $name) | fromJson -}}
 {{- $data := (include "sluice.lookup" (list . "v1" "ConfigMap" $name) | fromJson).data | default dict -}}
-{{- $shared := get $data "sluice.properties" -}}
-{{- $before := include "sluice.record" . | fromYaml -}}
-{{- if $data.NODES -}}
-{{- $before = omit $data "sluice.properties" -}}
-{{- else if $shared -}}
-{{- $voters := include "sluice.property" (list $shared "sluice.cluster.voters") | splitList "," | len -}}
-{{- $nodes := ($set.spec).replicas | default 0 -}}
-{{- if not $nodes -}}
-{{- range (include "sluice.lookup" (list . "v1" "PersistentVolumeClaim" "") | fromJson).items -}}
-{{- if regexMatch (printf "^data-%s-[0-9]+$" $name) .metadata.name -}}{{- $nodes = add1 $nodes -}}{{- end -}}
-{{- end -}}
-{{- end -}}
-{{- $before = mergeOverwrite $before (dict "VOTERS" $voters "NODES" $nodes) -}}
-{{- end -}}
-{{- dict "installed" (not (empty (or $set $data))) "set" $set "shared" $shared "before" $before | toJson -}}
+{{- $before := merge (dict) $data (include "sluice.record" . | fromYaml) -}}
+{{- $joinable := hasSuffix (print " baseline=" (include "sluice.baseline" .)) (get $data "NETWORK") -}}
+{{- dict "installed" (not (empty (or $set $data))) "set" $set "before" $before "joinable" $joinable | toJson -}}
 {{- end -}}

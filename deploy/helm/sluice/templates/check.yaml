@@ -46,30 +46,33 @@ spec:
           exec 2>&1
           trap '[ $? = 0 ] || echo "The release is unchanged."' EXIT
           refuse() { echo "sluice: $1"; exit 1; }
+          runs() { getent hosts {{ $name }}-nodes > /dev/null; }
           ask() { /opt/sluice/bin/sluice "$@" --bootstrap {{ join "," $brokers }}; }
+
+          # The chart records its baseline, so this needs no login. The record is true only if the image has the same.
+          baseline={{ include "sluice.baseline" . }}
+          SLUICE_JAVA_OPTS= /opt/sluice/bin/sluice kubernetes baseline 2>&1 | grep -qx $baseline ||
+            refuse "the image {{ include "sluice.image" . }} is from another build than this chart"
+          if [ "${OLD_NETWORK##* }" != "baseline=$baseline" ] && runs; then
+            refuse "{{ include "sluice.otherBaseline" . }}"
+          fi
 
           POD_NAME={{ $name }}-0
           {{- if include "sluice.secured" . }}
           {{ include "sluice.loginFiles" . }}
           {{- end }}
           {{ include "sluice.start" . | indent 10 | trim }} --check
-          {{- if (.Values.rack).nodeLabel }}
-          /opt/sluice/bin/sluice --help | grep -q kubernetes || refuse "rack.nodeLabel needs a newer image"
-          {{- end }}
 
           # Only the changes below need an answer from the cluster, so all others can repair one that is down.
           nodes={{ $after.NODES }} voters={{ $after.VOTERS }} network={{ squote $after.NETWORK }} secrets={{ squote $after.SECRETS }}
           : "${OLD_NODES:={{ $before.NODES }}}" "${OLD_VOTERS:={{ $before.VOTERS }}}" "${OLD_NETWORK:=$network}" "${OLD_SECRETS:=$secrets}"
-          runs() { getent hosts {{ $name }}-nodes > /dev/null; }
           if [ "$network" != "$OLD_NETWORK" ] && runs; then
             refuse "the change from ($OLD_NETWORK) to ($network) {{ include "sluice.stopFirst" . }}"
           fi
           if [ "$secrets" != "$OLD_SECRETS" ] && runs; then
             ask cluster nodes > /dev/null || refuse "the running nodes do not accept the secrets $secrets. Create a new login first, with sluice security user set. A new authority {{ include "sluice.stopFirst" . }}"
           fi
-          if [ "$voters" -gt "$OLD_VOTERS" ]; then
-            ask kubernetes check --nodes "$nodes" --voters "$voters" --more-voters
-          elif [ "$voters" -lt "$OLD_VOTERS" ] || [ "$nodes" -lt "$OLD_NODES" ]; then
+          if [ "$voters" -lt "$OLD_VOTERS" ] || [ "$nodes" -lt "$OLD_NODES" ]; then
             ask kubernetes check --nodes "$nodes" --voters "$voters"
           fi
       # A rollback renders nothing again, so the pod reads the present state when it starts.

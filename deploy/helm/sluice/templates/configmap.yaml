@@ -1,6 +1,3 @@
-{{- $live := include "sluice.live" . | fromJson }}
-{{- $status := $live.set.status | default dict }}
-{{- $replaced := and (dig "metadata" "annotations" "checksum/pod" "" $live.set) (eq $status.currentRevision $status.updateRevision) }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -10,7 +7,3 @@ metadata:
 data:
   # The check of the next upgrade or rollback compares with these.
   {{- include "sluice.record" . | nindent 2 }}
-  {{- if and $live.shared (not $replaced) }}
-  # Pods of an earlier chart read this until they are replaced.
-  sluice.properties: {{ $live.shared | quote }}
-  {{- end }}

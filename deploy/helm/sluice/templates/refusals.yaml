@@ -75,6 +75,9 @@
   {{- range until (min $live.before.NODES .Values.nodes | int) }}
     {{- $podName := printf "%s-%d" $name . }}
     {{- $pod := include "sluice.lookup" (list $ "v1" "Pod" $podName) | fromJson }}
+    {{- if and $pod (not $live.joinable) }}
+      {{- fail (include "sluice.otherBaseline" $) }}
+    {{- end }}
     {{- $first = or $first $pod }}
     {{- $ready := false }}
     {{- range ($pod.status).conditions }}
@@ -88,7 +91,7 @@
   {{- end }}
 
   {{- with $first }}
-    {{- $old := dig "metadata" "annotations" "sluice.io/settings" $live.shared . }}
+    {{- $old := dig "metadata" "annotations" "sluice.io/settings" "" . }}
     {{- $new := include "sluice.properties" $ }}
     {{- $prefix := printf "$POD_NAME.%s-nodes.%s.svc." $name $.Release.Namespace }}
     {{- $domain := regexFind (print (regexQuoteMeta $prefix) "[^:]+") (toJson .spec.containers) | trimPrefix $prefix }}

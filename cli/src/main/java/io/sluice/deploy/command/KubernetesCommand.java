@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code sluice kubernetes ...}. The check runs before an upgrade, so it asks only what earlier versions answer. */
+/** {@code sluice kubernetes ...}. */
 @Command(name = "kubernetes", description = "Commands that the Helm chart runs in its pods.")
 final class KubernetesCommand {
     @Spec
@@ -35,19 +35,13 @@ final class KubernetesCommand {
             @Option(names = "--nodes", required = true, paramLabel = "N", description = "The nodes 0 to N-1 stay.")
                     int nodes,
             @Option(names = "--voters", required = true, paramLabel = "N", description = "The nodes 0 to N-1 may vote.")
-                    int voters,
-            @Option(names = "--more-voters", description = "Also check that the cluster can change its voters.")
-                    boolean moreVoters)
+                    int voters)
             throws Exception {
         if (voters < 1 || voters > nodes) {
             throw CommandFailure.usage("--voters: must be at least 1, and at most --nodes");
         }
         List<String> obstacles = new ArrayList<>();
         try (Admin admin = connection.admin()) {
-            if (moreVoters && MetadataUpgrade.of(connection, admin).level() < MetadataLevels.VOTERS) {
-                obstacles.add(
-                        "the voters can not change yet: first upgrade only the image, and run sluice cluster upgrade");
-            }
             obstacles.addAll(otherVoters(connection, admin, voters));
             Collection<TopicDescription> topics = ClusterCommand.topics(connection, admin);
             obstacles.addAll(undrained(connection, admin, topics, nodes));
@@ -112,6 +106,11 @@ final class KubernetesCommand {
             }
         }
         return lines;
+    }
+
+    @Command(description = "Print the baseline of this build. Nodes run together only if they have the same.")
+    void baseline() {
+        command.commandLine().getOut().println(MetadataLevels.BASELINE);
     }
 
     @Command(name = "node-label", description = "Print a label of a Kubernetes node, such as its zone.")

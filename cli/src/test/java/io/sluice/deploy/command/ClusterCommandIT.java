@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sluice.deploy.http.ThreeBrokers;
-import io.sluice.deploy.stored.StoredVersion;
 import io.sluice.deploy.testing.SluiceBroker;
 import io.sluice.testing.ReservedPorts;
 import java.io.PrintWriter;
@@ -100,11 +99,9 @@ class ClusterCommandIT {
         Said expected = obstacles.isEmpty()
                 ? new Said(0, "the cluster can run with 2 nodes and 2 voters\n", "")
                 : new Said(1, "", obstacles);
-        Awaitility.await()
-                .untilAsserted(() -> assertThat(run("kubernetes", "check", "--nodes=2", "--voters=2", "--more-voters"))
-                        .isEqualTo(expected));
+        Awaitility.await().untilAsserted(() -> assertThat(run("kubernetes", "check", "--nodes=2", "--voters=2"))
+                .isEqualTo(expected));
     }
-
 
     /** Node 1 is the only voter: the cluster goes on without node 2. */
     private SluiceBroker node(int id, List<Integer> ports) {

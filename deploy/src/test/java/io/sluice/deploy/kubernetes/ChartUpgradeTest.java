@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.sluice.cluster.metadata.MetadataLevels;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the chart does with new values for a release that runs. */
 class ChartUpgradeTest {
@@ -26,6 +28,7 @@ class ChartUpgradeTest {
     private final List<Pod> pods = new ArrayList<>();
     private StatefulSet set;
     private ConfigMap configMap;
+    private String baselineOfImage = String.valueOf(MetadataLevels.BASELINE);
 
     @ParameterizedTest
     @CsvSource(
@@ -89,17 +92,42 @@ class ChartUpgradeTest {
         assertThatThrownBy(() -> upgrade("{}")).hasMessageContaining("First upgrade with nodes=5");
     }
 
+    /** The first charts wrote no record, and later ones a record without a baseline. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theRunningPodsOfAnEarlierBuildAreRefusedByTheChartAndByItsHook(boolean recorded) throws Exception {
+        installEarlierBuild(recorded);
+        pods.get(0).setStatus(null);
+
+        assertThatThrownBy(() -> upgrade("{}")).hasMessageContainingAll("can't join", "delete statefulset sluice");
+        assertThat(hookOf(upgrade("uncheckedRevision: 1")).lines())
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("can't join", "delete statefulset sluice"),
+                        line -> assertThat(line).isEqualTo("The release is unchanged."));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void theStoppedClusterOfAnEarlierBuildStartsAllPods(boolean recorded, boolean deleted) throws Exception {
+        installEarlierBuild(recorded);
+        live.removeAll(pods);
+        set.getSpec().setReplicas(0);
+        live.removeIf(object -> deleted && object instanceof StatefulSet);
+
+        Release release = upgrade("{}");
+
+        assertThat(release.all(StatefulSet.class).get(0).getSpec().getReplicas())
+                .isEqualTo(3);
+        assertThat(hookOf(release).strip()).endsWith("--check");
+    }
+
     @Test
-    void thePodsOfAnEarlierChartKeepTheirSettings() throws Exception {
-        install("nodes: 5");
-        String shared = pods.get(0).getMetadata().getAnnotations().get(Release.SETTINGS);
-        configMap.setData(Map.of("sluice.properties", shared));
-        live.forEach(object -> object.getMetadata().setAnnotations(Map.of()));
+    void theImageOfAnotherBuildIsRefused() throws Exception {
+        install("{}");
 
-        Release release = upgrade("settings: {num.partitions: 6}");
+        baselineOfImage = "";
 
-        assertThat(release.all(ConfigMap.class).get(0).getData()).containsEntry("sluice.properties", shared);
-        assertThat(hookOf(release)).contains("kubernetes check --nodes 3 --voters 3");
+        assertThat(hookOf(upgrade("{}"))).contains("is from another build than this chart");
     }
 
     @Test
@@ -123,7 +151,7 @@ class ChartUpgradeTest {
                 "{} | nodes: 5 | --check",
                 "nodes: 5 | {} | kubernetes check --nodes 3 --voters 3",
                 "{} | voters: 1 | kubernetes check --nodes 3 --voters 1",
-                "voters: 1 | {} | --voters 3 --more-voters",
+                "voters: 1 | {} | --check",
                 "discovery: kubernetes-api | {} | The release is unchanged.",
             })
     void theHookAsksTheClusterOnlyIfItMust(String before, String target, String end) throws Exception {
@@ -158,6 +186,14 @@ class ChartUpgradeTest {
         live.addAll(pods);
     }
 
+    private void installEarlierBuild(boolean recorded) throws IOException {
+        install("{}");
+        configMap.getData().put("NETWORK", "tls=false discovery=static clusterDomain=cluster.local");
+        if (!recorded) {
+            configMap.setData(Map.of("sluice.properties", "num.partitions=1"));
+        }
+    }
+
     private Release upgrade(String values) throws IOException {
         return Release.of(Chart.render("sluice", values, live));
     }
@@ -171,10 +207,13 @@ class ChartUpgradeTest {
                 .get(0)
                 .getCommand()
                 .get(2);
+        String program =
+                "sluice() { case $2 in baseline) echo %s ;; *) echo \"$@\" ;; esac; }\n".formatted(baselineOfImage);
+        String podsRun = String.valueOf(live.containsAll(pods));
         ProcessBuilder shell = new ProcessBuilder(
                 "/bin/sh",
                 "-ec",
-                script.replace("/opt/sluice/bin/sluice", "echo").replace("getent", "true"));
+                program + script.replace("/opt/sluice/bin/sluice", "sluice").replace("getent", podsRun));
         configMap.getData().forEach((key, value) -> shell.environment().put("OLD_" + key, value));
         return new String(shell.start().getInputStream().readAllBytes(), UTF_8);
     }
