@@ -156,7 +156,7 @@ final class TopicRules {
     }
 
     private boolean isInternal(TopicInfo topic) {
-        return topic.internal() || isReserved(topic.name()) || internalTopics.owns(topic);
+        return topic.internal() || internalTopics.owns(topic);
     }
 
     private boolean isReserved(String name) {

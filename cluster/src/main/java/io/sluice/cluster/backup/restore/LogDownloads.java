@@ -117,7 +117,8 @@ final class LogDownloads implements StoreView.Observer {
         Path folder = new PartitionFolders(node.options().dataDirectory())
                 .folder(topic.name(), topic.id(), replica.partition());
         Set<Long> committing = commits.getOrDefault(new ReplicaKey(topic.id(), replica.partition()), Set.of());
-        boolean jumps = node.rules().internalTopics().named(topic.name()).isEmpty();
+        boolean jumps = !topic.internal()
+                || node.rules().internalTopics().named(topic.name()).isEmpty();
         BackupReader reader = new BackupReader(store, backup.partition(topic, replica.partition()), backup.key());
         if (!Files.exists(folder)) {
             var objects =
