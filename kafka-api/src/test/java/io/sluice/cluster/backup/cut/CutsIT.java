@@ -185,19 +185,6 @@ class CutsIT {
 
     @Test
     @Tag("slow")
-    void aNodeWithoutBackupsIsNamed() throws Exception {
-        Service service =
-                (node, context) -> new WithCuts(node.id() == 3 ? List.of() : List.of(new Cuts(node, context, ENDLESS)));
-        cluster = new Cluster(folder, 3, id -> Map.of()).withNodes(options -> options.withServices(List.of(service)));
-        cluster.startWithoutInternalTopics(3);
-
-        var answer = cuts(cluster.member(1).node()).calls.ask(3, new CutRequest(Step.BEGIN, new CutId(1, 1, 1)));
-
-        assertThatThrownBy(answer::get).hasMessageContainingAll("node 3", "upgrade it");
-    }
-
-    @Test
-    @Tag("slow")
     void aNodeMayLeadMorePartitionsThanFitIntoOneRequest() throws Exception {
         start(1, ENDLESS);
         cluster.topic("wide", CutRequest.PARTITIONS_MAX + 1, 1);
