@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * <p>Flags: {@code dynamic} may be changed while running, {@code acts} or {@code unsupported} (see {@link Effect}), {@code hidden}.
  * With {@code lenient}, a value outside the allowed ones is ignored instead of refused, because Kafka accepts it. With
  * {@code startup}, a change at runtime is stored as in Kafka, but the broker keeps the value that it was started with.
- *  With {@code local}, it is described as read-only,
+ * With {@code local}, it is described as read-only,
  * so that MirrorMaker does not copy it to another cluster.
  */
 public final class ConfigKeys {

@@ -16,7 +16,7 @@ import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.log.ErrorCode;
 import java.util.Optional;
 
-/** Keeps the requests of consumer, share and streams groups from their coordinators while the cluster's feature is off.  */
+/** Keeps the requests of consumer, share and streams groups from their coordinators while the cluster's feature is off. */
 public final class GroupFeatures {
     private static final String PROTOCOLS = "group.coordinator.rebalance.protocols";
 

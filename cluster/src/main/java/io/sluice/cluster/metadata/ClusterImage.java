@@ -172,7 +172,7 @@ public final class ClusterImage implements MetadataImage {
         return groups.placedLikeKafka();
     }
 
-    /** Empty until the first change of the metadata . */
+    /** Empty until the first change of the metadata. */
     public Optional<ReplicaSet> voters() {
         return Optional.ofNullable(voters);
     }

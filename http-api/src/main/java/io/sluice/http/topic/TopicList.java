@@ -80,7 +80,7 @@ final class TopicList {
                             || topic.name().toLowerCase(Locale.ROOT).contains(search));
         }
 
-        /** For the other nodes: the same page of theirs.  */
+        /** For the other nodes: the same page of theirs. */
         String path(List<TopicInfo> page) {
 
             String path = "/v1/topics?details=true&internal=" + internal + "&limit=" + limit;

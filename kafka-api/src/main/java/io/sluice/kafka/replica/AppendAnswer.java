@@ -25,7 +25,7 @@ import java.util.Objects;
  *  an append: int8 kind (0 written, 1 duplicate) | int64 base offset | int64 last offset | int64 log append time ms | int64 log start offset
  *  a lookup:  int8 kind = 2 | int32 last sequence | int8 exact | int32 count | { int32 records | int64 base offset } ...
  *  an error:  string message
- *  invalid records,  after the error 0:
+ *  invalid records, after the error 0:
  *             int8 kind = 3 | int16 error | string message | int32 count | { int32 index | string message } ...
  *  int32 length of the records = 0
  * </pre>
