@@ -52,10 +52,14 @@ public final class Forcing {
         return everyWrite;
     }
 
+    boolean usesJournal() {
+        return everyWrite && journal != null;
+    }
+
     /** A power loss leaves everything below this offset. */
     public long forcedOffset() throws IOException {
         requireIntact();
-        return everyWrite && journal != null ? journal.durableOffset() : durability.forcedUpTo();
+        return usesJournal() ? journal.durableOffset() : durability.forcedUpTo();
     }
 
     /** See {@link JournaledLog#onProgress}. */
@@ -67,7 +71,7 @@ public final class Forcing {
 
     /** Returns whether the caller must force the log itself. */
     boolean written(PendingAppends batches, long from, LogConfig config, long nowMs) {
-        if (everyWrite && journal != null) {
+        if (usesJournal()) {
             journal.append(
                     new JournaledLog.Write(
                             from,

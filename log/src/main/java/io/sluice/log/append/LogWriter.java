@@ -331,7 +331,9 @@ public final class LogWriter {
         try {
             complete.storeIndex();
             writeSnapshot(settledEnd);
-            checkpoints.advanceTo(durability.forcedUpTo(), logEndOffset);
+            if (!needsMark()) {
+                checkpoints.advanceTo(durability.forcedUpTo(), logEndOffset);
+            }
         } catch (IOException e) {
             // Only a quicker opening is lost; if the disk is full, the write that follows says so.
             LOG.warn(
@@ -414,6 +416,9 @@ public final class LogWriter {
 
     /** Forces what is written, in the background. */
     public void flush(LogConfig config, long nowMs) throws IOException {
+        if (needsMark()) {
+            forcing.restartAt(logEndOffset);
+        }
         if (config.flushMs() >= LISTING_INTERVAL_MS || nowMs >= nextListingMs) {
             nextListingMs = nowMs + LISTING_INTERVAL_MS;
             listInBackground();
@@ -421,6 +426,14 @@ public final class LogWriter {
             durability.forceInBackground(segments.array(), logEndOffset);
         }
         checkpoints.advanceTo(durability.forcedUpTo(), logEndOffset);
+    }
+
+    /**
+     * Once the recovery point has passed a gap, the history says that none follows that point. A power loss can undo the
+     * point and keep the history, so the journal's mark must pass the gap first.
+     */
+    private boolean needsMark() {
+        return checkpoints.hasInexactTail() && forcing.usesJournal();
     }
 
     /** Removes the batch that holds the offset and all later ones. */

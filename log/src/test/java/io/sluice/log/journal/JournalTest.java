@@ -11,6 +11,7 @@ import io.sluice.log.LogView;
 import io.sluice.log.PartitionLog;
 import io.sluice.log.TestConfig;
 import io.sluice.log.batch.BatchBuilder;
+import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.file.LogFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -21,6 +22,8 @@ import java.util.Random;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 
 class JournalTest {
@@ -233,6 +236,32 @@ class JournalTest {
         assertThat(LogModel.readAll(log.view(), 0, LogView.Bound.LOG_END, 100_000))
                 .extracting(batch -> batch.records().get(0).value().remaining())
                 .containsExactly(10, 20, 30);
+    }
+
+    @RepeatedTest(100)
+    void aLargeAppendAfterAGapSurvivesTheLossOfTheRecoveryPoint(RepetitionInfo run) throws IOException {
+        // Given an acknowledged batch whose mark has not been written yet, and a recovery point beyond it
+        PartitionLog log = open(0);
+        appendDurably(log, 1);
+        ByteBuffer copy = BatchBuilder.create()
+                .add(LogModel.NOW_MS, null, new byte[LARGE_BYTES])
+                .build();
+        BatchHeader.stampPlace(copy, 0, 5, 0);
+        log.prepare(copy, AppendOrigin.REPLICATION, -1);
+        log.write();
+        SimulatedNode.runNext(node.forces);
+        assertThat(log.forcing().forcedOffset()).isEqualTo(6);
+        log.maintain();
+        node.background.stream().skip(1).forEach(Runnable::run); // The first task would list the batch.
+        log.maintain();
+        append(log, 10);
+
+        // When
+        disk.losePower(new Random(run.getCurrentRepetition() * 0x9E3779B97F4A7C15L));
+        start();
+
+        // Then
+        assertThat(open(0).view().logEndOffset()).isGreaterThanOrEqualTo(6);
     }
 
     private static Path folder(int partition) {
