@@ -189,6 +189,11 @@ public final class PartitionLog implements AutoCloseable {
         writer.write(config, logStartOffset);
     }
 
+    /** Whether a write of what is prepared, and of a leader's batches after it, begins a segment. That may force files. */
+    public boolean beginsSegment(ByteBuffer copies) throws IOException {
+        return writer.preparation().beginsSegment(copies, config);
+    }
+
     /** Forgets what is prepared, as if it had never come. The buffers belong to their owners again. */
     public void discard() {
         writer.discard();
@@ -484,11 +489,6 @@ public final class PartitionLog implements AutoCloseable {
             }
             return null;
         }
-    }
-
-    /** The same for a log without other replicas. */
-    public CompactionJob planCompaction() throws IOException {
-        return planCompaction(true);
     }
 
     /** Puts what a compaction has written in the place of the old segments: a new {@link #view} is to be published. */

@@ -81,6 +81,12 @@ public final class FilePartitionStore implements PartitionStore {
         }
     }
 
+    /** {@link LossJump#written} forces the first write. */
+    @Override
+    public boolean writeMayForce(ByteBuffer copies) throws IOException {
+        return log.beginsSegment(copies) || (!forcesEveryWrite() && forcedOffset() == 0);
+    }
+
     @Override
     public void discard() {
         log.discard();

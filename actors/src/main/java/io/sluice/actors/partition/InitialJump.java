@@ -14,9 +14,15 @@ import java.time.InstantSource;
  * because a reader whose position is out of range may be reset to the end.
  */
 record InitialJump(PartitionStore store, long firstOffset, InstantSource clock) {
+    boolean isDue() {
+        return firstOffset != 0
+                && store.view().logEndOffset() <= 1
+                && store.view().sizeBytes() <= BatchHeader.SIZE;
+    }
+
     /** It also completes the jump of an earlier leader, if this replica got only the first batch. */
     void writeIfDue(int epoch) throws IOException {
-        if (firstOffset == 0 || store.view().logEndOffset() > 1 || store.view().sizeBytes() > BatchHeader.SIZE) {
+        if (!isDue()) {
             return;
         }
         if (store.view().logEndOffset() == 0) {

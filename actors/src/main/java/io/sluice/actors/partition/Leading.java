@@ -9,6 +9,7 @@ import io.sluice.log.OffsetOutOfRangeException;
 import io.sluice.log.backup.PinnedLog;
 import io.sluice.log.file.DiskFullException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -22,6 +23,8 @@ import java.util.concurrent.CompletableFuture;
  * <p>Nobody knows of it before the first high watermark: until then a reader might see less than what was committed before.
  */
 final class Leading implements Term {
+    private static final ByteBuffer NO_COPIES = ByteBuffer.allocate(0);
+
     private final ActorContext<PartitionCommand> actor;
     private final PartitionContext node;
     private final PartitionSpec spec;
@@ -29,6 +32,7 @@ final class Leading implements Term {
     private final ReadablePartition handle;
     private final LogUpkeep upkeep;
     private final Replication replication;
+    private final InitialJump jump;
     private final Appends appends;
     private final TransactionGate transactions;
     private final ValidationGate validation;
@@ -36,11 +40,12 @@ final class Leading implements Term {
     private final ServiceKeeper service;
     private final StandingQuestions questions = new StandingQuestions();
 
-    /** Null outside the pause for a backup. */
+    /** Null while nothing is held back. */
     private WritePause pause;
 
     private boolean serves;
     private boolean flushSent;
+    private boolean waitsForDisk;
     private boolean expiryRuns;
 
     Leading(
@@ -58,7 +63,7 @@ final class Leading implements Term {
         this.handle = handle;
         this.upkeep = upkeep;
         this.replication = replication;
-        InitialJump jump = new InitialJump(store, spec.firstOffset(), node.clock());
+        jump = new InitialJump(store, spec.firstOffset(), node.clock());
         appends = new Appends(store, replication, handle, node.disk(), node.meters(), jump, handle.leaderEpoch());
         transactions = new TransactionGate(node, store, handle, appends);
         readers = new Readers(handle, node);
@@ -76,9 +81,15 @@ final class Leading implements Term {
 
     @Override
     public void onMessage(PartitionCommand message) throws IOException {
-        if (pause != null && pause.holds(message)) {
-            return;
+        if (pause == null && jump.isDue()) {
+            pause = new WritePause(handle, CompletableFuture.completedFuture(null)); // The jump forces the log.
         }
+        if (pause == null || !pause.holds(message)) {
+            dispatch(message);
+        }
+    }
+
+    private void dispatch(PartitionCommand message) throws IOException {
         if (message instanceof PartitionCommand.Append append) {
             if (append.claim()) {
                 validation.onAppend(append);
@@ -87,6 +98,9 @@ final class Leading implements Term {
             validation.onValidated(validated.producerId());
         } else if (message == PartitionEvent.Flush.INSTANCE) {
             flushSent = false;
+            flush();
+        } else if (message == PartitionEvent.FlushForDisk.INSTANCE) {
+            waitsForDisk = false;
             settle();
         } else if (message instanceof PartitionEvent.Enrolled answer) {
             transactions.onEnrolled(answer);
@@ -166,7 +180,7 @@ final class Leading implements Term {
         pause = null;
         try {
             for (PartitionCommand held = ended.poll(); held != null; held = ended.poll()) {
-                onMessage(held);
+                dispatch(held);
             }
         } finally {
             // If the log has failed, nothing else knows of the remaining ones.
@@ -179,10 +193,19 @@ final class Leading implements Term {
             return;
         }
         if (appends.isFull()) {
-            settle();
+            flush();
         } else if (!flushSent) {
             flushSent = true;
             actor.getSelf().tell(PartitionEvent.Flush.INSTANCE);
+        }
+    }
+
+    private void flush() throws IOException {
+        if (appends.isEmpty() || !store.writeMayForce(NO_COPIES)) {
+            settle();
+        } else if (!waitsForDisk) {
+            waitsForDisk = true;
+            actor.getSelf().tell(PartitionEvent.FlushForDisk.INSTANCE);
         }
     }
 

@@ -75,10 +75,10 @@ public sealed interface PartitionCommand
      *
      * @param order broker ids that live, the one that sharding would choose first
      */
-    record HandOver(List<Integer> order) implements PartitionCommand {}
+    record HandOver(List<Integer> order) implements PartitionCommand, DiskWork {}
 
     /** The metadata has a newer replica set. */
-    record ChangeSet(ReplicaSet set) implements PartitionCommand {}
+    record ChangeSet(ReplicaSet set) implements PartitionCommand, DiskWork {}
 
     /**
      * The metadata has no newer replica set than the one that the candidate of {@code epoch} knows.
@@ -119,7 +119,7 @@ public sealed interface PartitionCommand
      *
      * @param topicGone the topic is deleted; else only this replica, which may come back, and must know then that it has been
      */
-    record Delete(Runnable done, boolean topicGone) implements PartitionCommand {
+    record Delete(Runnable done, boolean topicGone) implements PartitionCommand, DiskWork {
         /** The topic is deleted. */
         public Delete(Runnable done) {
             this(done, true);
@@ -144,7 +144,7 @@ public sealed interface PartitionCommand
     }
 
     /** Close cleanly and stop. */
-    enum Stop implements PartitionCommand {
+    enum Stop implements PartitionCommand, DiskWork {
         INSTANCE
     }
 
@@ -263,15 +263,10 @@ public sealed interface PartitionCommand
 
     /** See {@link PartitionHandle#pin}. */
     record Pin(Path folder, PinnedLog earlier, CompletableFuture<?> resume, Once<CompletableFuture<PinnedLog>> reply)
-            implements PartitionCommand, Weighed {
-        @Override
-        public boolean isLarge() {
-            return true;
-        }
-    }
+            implements PartitionCommand, DiskWork {}
 
     /** A command about damage. A replica takes it in every role. */
-    sealed interface Repair extends PartitionCommand {
+    sealed interface Repair extends PartitionCommand, DiskWork {
         /** Answers it while the log is not open. */
         default void dismiss() {}
     }
@@ -293,7 +288,7 @@ public sealed interface PartitionCommand
     }
 
     /** @param recorded gets true when the findings are published, or false if the segment must be checked again */
-    record RecordCheck(SegmentCheck check, Consumer<Boolean> recorded) implements Repair, DiskWork {
+    record RecordCheck(SegmentCheck check, Consumer<Boolean> recorded) implements Repair {
         @Override
         public void dismiss() {
             recorded.accept(false);
@@ -306,7 +301,7 @@ public sealed interface PartitionCommand
     }
 
     /** Give up the damaged offsets in [from, to) of which no copy can be found. */
-    record GiveUp(long from, long to, Consumer<GiveUpResult> reply) implements Repair, DiskWork {
+    record GiveUp(long from, long to, Consumer<GiveUpResult> reply) implements Repair {
         @Override
         public void dismiss() {
             reply.accept(GiveUpResult.refused("the replica's log is not open"));

@@ -51,6 +51,11 @@ sealed interface PartitionEvent extends PartitionCommand {
         INSTANCE
     }
 
+    /** Takes the place of a {@link Flush} whose write may wait for the disk. */
+    enum FlushForDisk implements PartitionEvent, DiskWork {
+        INSTANCE
+    }
+
     /** More of the log is on disk, or a force has failed. */
     enum Forced implements PartitionEvent {
         INSTANCE
@@ -82,14 +87,9 @@ sealed interface PartitionEvent extends PartitionCommand {
         }
     }
 
-    /** The pause for a backup is over. Any number of appends may have waited. */
-    enum Resume implements PartitionEvent, Weighed {
-        INSTANCE;
-
-        @Override
-        public boolean isLarge() {
-            return true;
-        }
+    /** A {@link WritePause} is over. */
+    enum Resume implements PartitionEvent, DiskWork {
+        INSTANCE
     }
 
     /** A compaction has run. */

@@ -48,6 +48,11 @@ public interface PartitionStore extends RepairableLog {
      */
     void write() throws IOException;
 
+    /** Whether writing what is prepared, and a leader's batches after it, may wait for the disk. */
+    default boolean writeMayForce(ByteBuffer copies) throws IOException {
+        return false;
+    }
+
     /** Forgets what is prepared: its buffers belong to their owners again, and nothing of it will be in the log. */
     void discard();
 

@@ -260,7 +260,7 @@ final class Replication {
             owner.fetched(fetch.from(), fetch.fetch().offset());
             perform(core.receive(fetch.from(), fetch.fetch()));
         } else if (message instanceof PartitionCommand.FetchAnswered fetched) {
-            if (replicaLog.mayForce(fetched.answer()) || core.role() == ReplicaCore.Role.CATCHING_UP) {
+            if (replicaLog.mayForce(fetched) || core.role() == ReplicaCore.Role.CATCHING_UP) {
                 actor.getSelf().tell(new PartitionEvent.AnsweredForDisk(fetched));
             } else {
                 onFetchAnswered(fetched);

@@ -118,6 +118,11 @@ final class SnapshottedStore implements PartitionStore {
     }
 
     @Override
+    public boolean writeMayForce(ByteBuffer copies) throws IOException {
+        return log.writeMayForce(copies);
+    }
+
+    @Override
     public void write() throws IOException {
         log.write();
     }

@@ -136,12 +136,18 @@ public record StoredReplicaLog(PartitionStore store, Tiering tiering) implements
         });
     }
 
-    /** Whether a leader's answer may do more than append, and so wait for the disk. */
-    boolean mayForce(ReplicaMessage.Answer answer) {
+    /** Whether a leader's answer may do more than append to a segment, and so wait for the disk. */
+    boolean mayForce(PartitionCommand.FetchAnswered fetched) throws IOException {
         LogView view = store.view();
-        return !(answer instanceof ReplicaMessage.Records records)
+        if (!(fetched.answer() instanceof ReplicaMessage.Records records)
                 || records.logStart() > view.logStartOffset()
-                || (records.tier().isTiered() && !records.tier().equals(view.tier()));
+                || (records.tier().isTiered() && !records.tier().equals(view.tier()))) {
+            return true;
+        } else if (fetched.records() == null) {
+            return false;
+        }
+        cutToWholeBatches(fetched.records());
+        return fetched.records().hasRemaining() && store.writeMayForce(fetched.records());
     }
 
     /** Prepares what a leader has sent. Null if that is no whole batch. */

@@ -6,8 +6,9 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Holds back, in their order, the messages that make a leader's log grow, while a backup takes its cut. An append keeps
- * its share of the {@link MailboxBudget}. Reads, replication and commits go on.
+ * Holds back, in their order, the messages that make a leader's log grow, while a backup takes its cut, or until a
+ * disk thread runs the partition. An append keeps its share of the {@link MailboxBudget}.
+ * Reads, replication and commits go on.
  *
  * <p>This class is not thread-safe: its partition's actor owns it.
  */

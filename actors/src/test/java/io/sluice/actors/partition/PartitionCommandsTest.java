@@ -60,6 +60,7 @@ class PartitionCommandsTest {
             PartitionCommand.Pin.class,
             PartitionEvent.ConfirmEpoch.class,
             PartitionEvent.Flush.class,
+            PartitionEvent.FlushForDisk.class,
             PartitionEvent.Resume.class,
             PartitionEvent.Enrolled.class,
             PartitionEvent.Validated.class,
@@ -183,6 +184,7 @@ class PartitionCommandsTest {
         all.put(PartitionEvent.StatePersisted.class, () -> new PartitionEvent.StatePersisted(ReplicaState.BLANK, null));
         all.put(PartitionEvent.SnapshotFetched.class, () -> new PartitionEvent.SnapshotFetched(null));
         all.put(PartitionEvent.Flush.class, () -> PartitionEvent.Flush.INSTANCE);
+        all.put(PartitionEvent.FlushForDisk.class, () -> PartitionEvent.FlushForDisk.INSTANCE);
         all.put(PartitionEvent.ForceDue.class, () -> PartitionEvent.ForceDue.INSTANCE);
         all.put(PartitionEvent.Forced.class, () -> PartitionEvent.Forced.INSTANCE);
         all.put(PartitionEvent.ExpireCommits.class, () -> PartitionEvent.ExpireCommits.INSTANCE);

@@ -54,7 +54,7 @@ public class CompactionBenchmark {
             log.write();
         }
         log.advanceHighWatermark(Long.MAX_VALUE);
-        job = log.planCompaction();
+        job = log.planCompaction(true);
     }
 
     @TearDown(Level.Invocation)

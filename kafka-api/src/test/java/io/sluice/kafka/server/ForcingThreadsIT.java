@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.kafka.testing.Cluster;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -15,6 +16,7 @@ import jdk.jfr.consumer.RecordingFile;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -47,6 +49,8 @@ class ForcingThreadsIT {
             write(cluster);
             stopForcing(cluster);
             write(cluster);
+            beginSegments(cluster, "forced", "always");
+            beginSegments(cluster, "unforced", "os");
             recording.dump(events);
         }
 
@@ -65,6 +69,20 @@ class ForcingThreadsIT {
         try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
             for (int i = 0; i < 10; i++) {
                 producer.send(new ProducerRecord<>(TOPIC, "order " + i)).get();
+            }
+        }
+    }
+
+    /** The records of a new topic are so far apart in time that each begins a segment. */
+    private static void beginSegments(Cluster cluster, String topic, String flush) throws Exception {
+        cluster.create(
+                new NewTopic(topic, 1, (short) 3).configs(Map.of("log.flush", flush, "min.insync.replicas", "3")));
+        Map<String, Object> settings = Map.of("bootstrap.servers", cluster.bootstrap());
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            for (int month = 0; month < 3; month++) {
+                long timestamp = Duration.ofDays(30L * month).toMillis();
+                producer.send(new ProducerRecord<>(topic, 0, timestamp, "key", "value"))
+                        .get();
             }
         }
     }

@@ -236,8 +236,7 @@ public final class Preparation {
         boolean keepOffsets = origin == AppendOrigin.REPLICATION;
         long baseOffset = keepOffsets ? BatchHeader.baseOffset(batches, batches.position()) : nextOffset;
         long newestMs = logAppendTimeMs >= 0 ? logAppendTimeMs : newest(batches);
-        boolean roll = rollBefore(baseOffset, batches.remaining(), newestMs, config, nowMs)
-                || (segmentBytes > 0 && JumpBatch.is(batches, batches.position()));
+        boolean roll = rollBefore(baseOffset, batches, newestMs, config, nowMs);
         if (roll) {
             segmentBaseOffset = baseOffset;
             segmentBytes = 0;
@@ -274,14 +273,30 @@ public final class Preparation {
 
     private static long newest(ByteBuffer batches) {
         long newestMs = BatchHeader.NO_TIMESTAMP;
-        for (int at = batches.position(); at < batches.limit(); at += (int) BatchHeader.sizeInBytes(batches, at)) {
+        for (int at = batches.position();
+                batches.limit() - at >= BatchHeader.SIZE;
+                at += (int) BatchHeader.sizeInBytes(batches, at)) {
             newestMs = Math.max(newestMs, BatchHeader.maxTimestamp(batches, at));
         }
         return newestMs;
     }
 
+    /** See {@link io.sluice.log.PartitionLog#beginsSegment}. */
+    public boolean beginsSegment(ByteBuffer copies, LogConfig config) throws IOException {
+        if (segmentBytes <= pending.bytes()) {
+            return true;
+        }
+        return copies.remaining() >= BatchHeader.SIZE
+                && rollBefore(
+                        BatchHeader.baseOffset(copies, copies.position()),
+                        copies,
+                        newest(copies),
+                        config,
+                        clock.millis());
+    }
+
     /** By size, and by time: that of the records, so that old ones that are copied in get segments as when they were new, or the broker's. */
-    private boolean rollBefore(long baseOffset, int bytes, long newestMs, LogConfig config, long nowMs)
+    private boolean rollBefore(long baseOffset, ByteBuffer batches, long newestMs, LogConfig config, long nowMs)
             throws IOException {
         if (segmentBytes == 0) {
             // A follower that begins behind the leader's log start: the segment is named by its first offset.
@@ -291,7 +306,8 @@ public final class Preparation {
             segmentSinceMs = active.sinceMs(clock);
             segmentFirstMs = active.firstTimestampMs();
         }
-        return segmentBytes + bytes > config.segmentBytes()
+        return segmentBytes + batches.remaining() > config.segmentBytes()
+                || JumpBatch.is(batches, batches.position())
                 || baseOffset - segmentBaseOffset > MAX_RELATIVE_OFFSET
                 || isAged(segmentSinceMs, config, nowMs)
                 || (segmentFirstMs >= 0 && isAged(segmentFirstMs, config, newestMs));

@@ -90,7 +90,7 @@ final class SourceLog {
     }
 
     SourceLog compact() throws IOException {
-        CompactionJob job = log.planCompaction();
+        CompactionJob job = log.planCompaction(true);
         if (job != null) {
             job.run();
             log.applyCompaction(job);

@@ -108,7 +108,7 @@ final class CompactedLog {
 
     /** @return null if none is due */
     CompactionStats compactOnce() throws IOException {
-        CompactionJob job = log.planCompaction();
+        CompactionJob job = log.planCompaction(true);
         if (job == null) {
             return null;
         }

@@ -144,7 +144,7 @@ class LogCompactionTest {
         log.roll();
         log.compactOnce();
         log.nowMs += 86_400_000L;
-        assertThat(log.log.planCompaction()).as("nothing is dirty").isNull();
+        assertThat(log.log.planCompaction(true)).as("nothing is dirty").isNull();
 
         // When
         files.delete(CompactedLog.FOLDER.resolve(CleanerCheckpoint.FILE));
@@ -209,7 +209,7 @@ class LogCompactionTest {
         // Given
         CompactedLog log = log(1_000, 5, PLENTY);
         log.append(200);
-        CompactionJob job = log.log.planCompaction();
+        CompactionJob job = log.log.planCompaction(true);
         files.room(300);
 
         // When
@@ -231,7 +231,7 @@ class LogCompactionTest {
         CompactedLog log = log(1_000, 5, PLENTY);
         log.append(200);
         files.damage(CompactedLog.FOLDER.resolve("00000000000000000000.log"), 70);
-        CompactionJob job = log.log.planCompaction();
+        CompactionJob job = log.log.planCompaction(true);
 
         // When
         assertThatThrownBy(job::run)
@@ -251,7 +251,7 @@ class LogCompactionTest {
         // Given
         CompactedLog log = log(1_000, 5, PLENTY);
         log.append(200);
-        CompactionJob job = log.log.planCompaction();
+        CompactionJob job = log.log.planCompaction(true);
         job.run();
         long start = log.log.view().logEndOffset() - 5;
         log.log.deleteRecordsBefore(start);
@@ -274,7 +274,7 @@ class LogCompactionTest {
         // Given
         CompactedLog log = log(1_000, 5, PLENTY);
         log.append(200);
-        CompactionJob job = log.log.planCompaction();
+        CompactionJob job = log.log.planCompaction(true);
 
         // When
         log.log.delete();
@@ -327,7 +327,7 @@ class LogCompactionTest {
         // Given
         CompactedLog log = log(1_000, 5, PLENTY);
         log.append(200);
-        CompactionJob job = log.log.planCompaction();
+        CompactionJob job = log.log.planCompaction(true);
         job.run();
         log.log.truncateTo(log.log.view().logEndOffset() - 1);
         log.append(20);
@@ -364,7 +364,7 @@ class LogCompactionTest {
                 log.write();
                 log.advanceHighWatermark(Long.MAX_VALUE);
                 if (running == null) {
-                    CompactionJob job = log.planCompaction();
+                    CompactionJob job = log.planCompaction(true);
                     running = job == null
                             ? null
                             : threads.submit(() -> {

@@ -146,7 +146,7 @@ class LogRepairTest {
         assertThatThrownBy(replica::compact).hasMessageContaining("wrong leader epoch");
 
         replica.scrub();
-        assertThat(replica.log.planCompaction()).isNull();
+        assertThat(replica.log.planCompaction(true)).isNull();
     }
 
     @Test

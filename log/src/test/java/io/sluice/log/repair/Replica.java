@@ -114,7 +114,7 @@ final class Replica {
 
     void compact() throws IOException {
         log.advanceHighWatermark(Long.MAX_VALUE);
-        CompactionJob job = log.planCompaction();
+        CompactionJob job = log.planCompaction(true);
         if (job != null) {
             job.run();
             log.applyCompaction(job);

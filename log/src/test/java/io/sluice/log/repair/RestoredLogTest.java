@@ -148,7 +148,7 @@ class RestoredLogTest {
         Map<Long, ByteBuffer> jump = restored.served().tailMap(9L);
         write(restored, 9);
 
-        CompactionJob job = restored.log.planCompaction();
+        CompactionJob job = restored.log.planCompaction(true);
         job.run();
         restored.log.applyCompaction(job);
         restored.settle();

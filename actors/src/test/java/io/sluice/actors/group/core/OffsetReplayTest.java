@@ -163,7 +163,7 @@ class OffsetReplayTest {
 
     private void compact() throws IOException {
         log.maintain();
-        CompactionJob job = log.planCompaction();
+        CompactionJob job = log.planCompaction(true);
         if (job != null) {
             job.run();
             log.applyCompaction(job);

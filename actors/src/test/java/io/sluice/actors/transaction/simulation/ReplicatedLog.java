@@ -131,7 +131,7 @@ final class ReplicatedLog {
     }
 
     void compact() throws IOException {
-        CompactionJob job = log.planCompaction();
+        CompactionJob job = log.planCompaction(true);
         if (job != null) {
             job.run();
             log.applyCompaction(job);
