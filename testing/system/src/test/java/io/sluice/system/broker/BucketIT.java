@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The distribution keeps a topic's history in a real S3 server. */
-@Tag("slow")
+@Tag("soak")
 class BucketIT {
     private static final TopicPartition HISTORY = new TopicPartition("history", 0);
     private static final int RECORDS = 5_000;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A partition outlives the loss of all but one of its replicas, one after the other, and nothing acknowledged is lost when they are back. */
-@Tag("slow")
+@Tag("soak")
 @Timeout(600)
 class MissingReplicasIT {
     private static final String TOPIC = "orders";
@@ -80,7 +80,6 @@ class MissingReplicasIT {
     }
 
     @Test
-    @Tag("soak")
     void ofThreeReplicasTheLastOneGoesOn() throws Exception {
         // Given: 4 and 5 have no vote on the metadata
         TestCluster cluster = clusters.start(5, builder -> builder.set("min.insync.replicas", 1));

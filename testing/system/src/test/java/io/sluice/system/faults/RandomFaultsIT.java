@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * <p>{@code -Dsluice.faults=N} makes N faults (the profile {@code faults} 100), {@code -Dsluice.seed=S} chooses them, {@code -Dsluice.fault.kinds=KILL,STOP}
  * of these kinds only. The README of this module lists all options.
  */
-@Tag("slow")
+@Tag("soak")
 @Tag("faults")
 class RandomFaultsIT {
     private static final int FAULTS = Integer.getInteger("sluice.faults", 2);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Three nodes share a machine that has no time for them: nobody is declared dead, and nobody stops. */
-@Tag("slow")
+@Tag("soak")
 class StarvedIT {
     private static final Duration WITHIN = Duration.ofMinutes(4);
 
@@ -32,7 +32,6 @@ class StarvedIT {
 
     @Test
     @Timeout(600)
-    @Tag("soak")
     void nodesThatStandStillWhileTheyStartAreWaitedFor() {
         // Given
         TestCluster cluster = clusters.make(3, builder -> builder.set("sluice.cluster.start.pause.ms", 120_000));

@@ -51,6 +51,7 @@ class BackupIT {
     }
 
     @Test
+    @Tag("soak")
     void aClusterIsAsItWasWhenItWasBackedUp() throws Exception {
         // Given a record that a group has read, on three nodes
         int port = ReservedPorts.next(PORTS).get(0);

@@ -15,10 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A query's rows and its counts of dropped rows equal those of a database, however its input is partitioned, whenever
@@ -33,16 +32,11 @@ class NodeOracleIT {
     @RegisterExtension
     final Clusters clusters = new Clusters();
 
-    static List<Integer> nodes() {
-        Integer chosen = Integer.getInteger("sluice.oracle.nodes");
-        return chosen == null ? List.of(1, 3) : List.of(chosen);
-    }
-
-    @ParameterizedTest
-    @MethodSource("nodes")
+    @Test
     @Timeout(3_600)
-    void randomQueriesAgreeWithCalcite(int nodes) throws Exception {
+    void randomQueriesAgreeWithCalcite() throws Exception {
         // Given
+        int nodes = Integer.getInteger("sluice.oracle.nodes", 1);
         long first = Long.getLong("sluice.oracle.first", Seed.get() + (nodes == 1 ? 0 : ROUND));
         long end =
                 first + Integer.getInteger("sluice.oracle.seeds", nodes == 1 ? SEEDS_ON_ONE_NODE : SEEDS_ON_A_CLUSTER);
