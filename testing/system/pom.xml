@@ -44,13 +44,6 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Never runs. Its dependency makes a parallel build wait for the distribution; a dependency of the module would break "-pl testing/system". -->
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
-        <dependencies>
-          <dependency><groupId>io.sluice</groupId><artifactId>sluice-deploy</artifactId><version>${project.version}</version></dependency>
-        </dependencies>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
@@ -67,6 +60,22 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- If the distribution is not built again, these tests run beside those of the other modules. -->
+      <id>after-the-distribution</id>
+      <activation><property><name>!assembly.skipAssembly</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- Never runs. Its dependency makes a parallel build wait for the distribution; a dependency of the module would break "-pl testing/system". -->
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
+            <dependencies>
+              <dependency><groupId>io.sluice</groupId><artifactId>sluice-deploy</artifactId><version>${project.version}</version></dependency>
+            </dependencies>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- The matrix of real clients, and nothing else; install-clients.sh gets what it needs. -->
       <id>clients</id>
