@@ -57,6 +57,15 @@ record AclJson(Function<String, String> values, ProblemKind kind) {
         return entry;
     }
 
+    /** An ACL that is to be stored. */
+    Acl newAcl() {
+        try {
+            return acl().checked();
+        } catch (IllegalArgumentException e) {
+            throw wrong(e.getMessage());
+        }
+    }
+
     Acl acl() {
         Resource resource = resource();
         try {

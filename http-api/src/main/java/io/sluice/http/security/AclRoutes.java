@@ -99,7 +99,8 @@ public record AclRoutes(HttpServices http) implements Routes {
         if (!given.isArray() || given.isEmpty() || given.size() > ADDED_MAX) {
             throw JsonBody.bad("The member acls of the body must be an array of 1 to " + ADDED_MAX + " ACLs.");
         }
-        List<Acl> acls = given.valueStream().map(one -> AclJson.of(one).acl()).toList();
+        List<Acl> acls =
+                given.valueStream().map(one -> AclJson.of(one).newAcl()).toList();
         if (acls.stream().anyMatch(Acl::hasHostName)) {
             throw JsonBody.bad("The host must be *, an IP address or a CIDR block. Host names are not resolved.");
         }

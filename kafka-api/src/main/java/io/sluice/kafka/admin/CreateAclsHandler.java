@@ -93,11 +93,12 @@ final class CreateAclsHandler implements ApiHandler<CreateAclsRequestData, Creat
         Principal principal = Principal.parse(creation.principal())
                 .orElseThrow(() -> new IllegalArgumentException("The principal needs a type, as in User:alice."));
         return new Acl(
-                pattern,
-                principal,
-                creation.host(),
-                Coded.of(Operation.class, creation.operation()),
-                Coded.of(Permission.class, creation.permissionType()));
+                        pattern,
+                        principal,
+                        creation.host(),
+                        Coded.of(Operation.class, creation.operation()),
+                        Coded.of(Permission.class, creation.permissionType()))
+                .checked();
     }
 
     private static AclCreationResult result(Outcome outcome) {

@@ -146,16 +146,14 @@ class MqttRoutesIT {
                 RawMqtt old =
                         RawMqtt.open(SampleMqtt.address(broker.broker().mqtt().orElseThrow()), Version.V3_1_1)) {
             // When
-            List<Packet> atClose = old.connect(client("old"))
-                    .send(message("checked/old", "text").qos(1), 1)
-                    .untilClosed();
+            old.connect(client("old")).send(message("checked/old", "text").qos(1), 1);
             device.send(message("checked/1", valid).qos(1), 101)
                     .send(message("checked/2", "text").qos(1), 102)
                     .send(message("checked/3", "text").qos(2), 103)
                     .send(message("checked/4", valid).qos(2), 104);
 
             // Then
-            assertThat(atClose).isEmpty();
+            assertThat(old.acknowledgement(PacketType.PUBACK, 1).reason()).isZero();
             assertThat(device.acknowledgement(PacketType.PUBACK, 101).reason()).isZero();
             assertThat(device.acknowledgement(PacketType.PUBACK, 102).reason()).isEqualTo(0x99);
             assertThat(device.acknowledgement(PacketType.PUBREC, 103).reason()).isEqualTo(0x99);

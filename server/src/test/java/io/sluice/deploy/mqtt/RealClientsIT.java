@@ -3,6 +3,7 @@ package io.sluice.deploy.mqtt;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import com.hivemq.client.mqtt.MqttClient;
@@ -10,12 +11,20 @@ import com.hivemq.client.mqtt.MqttClientBuilder;
 import com.hivemq.client.mqtt.datatypes.MqttQos;
 import com.hivemq.client.mqtt.mqtt3.Mqtt3BlockingClient;
 import com.hivemq.client.mqtt.mqtt5.Mqtt5BlockingClient;
+import io.sluice.deploy.stored.SampleMqtt;
 import io.sluice.deploy.testing.SluiceBroker;
 import io.sluice.testing.Checkout;
 import io.sluice.testing.NodeSettings;
 import io.sluice.testing.Patience;
 import io.sluice.testing.Requirement;
+import io.sluice.testing.ReservedPorts;
+import io.sluice.testing.mqtt.Connect;
+import io.sluice.testing.mqtt.Packet;
+import io.sluice.testing.mqtt.RawMqtt;
+import io.sluice.testing.mqtt.Subscribe;
+import io.sluice.testing.mqtt.Version;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -116,6 +125,40 @@ class RealClientsIT {
                     .as(member.getKey())
                     .containsSubsequence(
                             log.stream().filter(line -> line.endsWith(" 1")).toList());
+        }
+    }
+
+    @Test
+    void aBridgeOfMosquittoAndAClientOfVersion31PassEachMessageOnce() throws Exception {
+        // Given
+        startBroker();
+        mosquittoPub("-V", "31", "-t", "chat/host", "-q", "1", "-r", "-m", "welcome");
+        String far = String.valueOf(ReservedPorts.next());
+        Path settings = Files.writeString(folder.resolve("mosquitto.conf"), """
+            listener %s %s
+            allow_anonymous true
+            connection sluice
+            address %s:%d
+            topic chat/# both 1
+            """.formatted(far, HOST, HOST, port));
+        start(folder.resolve("mosquitto"), List.of("/usr/sbin/mosquitto", "-c", settings.toString()));
+        var address = new InetSocketAddress(HOST, Integer.parseInt(far));
+        try (RawMqtt device =
+                await().ignoreExceptions().until(() -> RawMqtt.open(address, Version.V5), opened -> true)) {
+            device.connect(Connect.client("far")).subscribe("chat/#", 1 | Subscribe.RETAIN_AS_PUBLISHED);
+            assertThat(device.receive().text()).isEqualTo("welcome");
+            RawMqtt near = SampleMqtt.connect(broker, Connect.client("near")).subscribe("chat/far", 1);
+            opened.push(near);
+
+            // When
+            device.publish("chat/far", "hello", 1);
+            assertThat(near.receive().text()).isEqualTo("hello");
+            mosquittoPub("-t", "chat/host", "-q", "1", "-r", "-m", "bye");
+
+            // Then
+            assertThat(List.of(device.receive(), device.receive()))
+                    .extracting(Packet::text, Packet::retain)
+                    .containsExactly(tuple("hello", false), tuple("bye", true));
         }
     }
 

@@ -92,13 +92,12 @@ public record SampleMqtt(String name) {
                         () -> {
                             RawMqtt client =
                                     RawMqtt.open(address(broker.broker().mqtt().orElseThrow()), Version.V5);
-                            if (client.tryConnect(connect).reason() != 0) {
+                            if (!client.isAnswered(connect)) {
                                 client.close();
                             }
                             return client;
                         },
-                        client -> client.connAck().reason() != 0x88
-                                && client.connAck().reason() != 0x89);
+                        client -> client.connAck() != null);
         assertThat(accepted.connAck().reason()).as("%s", accepted.connAck()).isZero();
         return accepted;
     }

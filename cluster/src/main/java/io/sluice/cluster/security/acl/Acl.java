@@ -34,6 +34,14 @@ public record Acl(
         return !host.equals(WILDCARD) && AddressBlock.parse(host).isEmpty();
     }
 
+    /** For a new ACL. It throws {@link IllegalArgumentException} if it names MQTT topics that cannot exist. */
+    public Acl checked() {
+        if (Resource.isMqttTopic(pattern.type(), pattern.name())) {
+            MqttPattern.check(pattern);
+        }
+        return this;
+    }
+
     /** Such an ACL applies to no client. It is accepted because Kafka stores it, and its ACLs get copied. */
     public boolean hasHostName() {
         return isName(host);

@@ -94,7 +94,7 @@ public final class AclIndex {
             ResourcePattern pattern = acl.pattern();
             if (!Resource.isMqttTopic(pattern.type(), pattern.name())) {
                 byType.computeIfAbsent(pattern.type(), key -> new ByName()).add(acl);
-            } else if (pattern.name().contains(MqttPattern.USER)) {
+            } else if (pattern.name().contains(MqttPattern.USER) || MqttPattern.hasWildcard(pattern.name())) {
                 mqttTemplates.add(new Entry(acl));
             } else {
                 mqttTopics.add(acl);
@@ -149,6 +149,7 @@ public final class AclIndex {
                 .filter(acl -> acl.permission() == Permission.ALLOW
                         && operation.isIn(acl.operation().covers(Permission.ALLOW)))
                 .flatMap(acl -> MqttPattern.of(acl.pattern(), session.principal()).stream())
+                .flatMap(pattern -> pattern.widened().stream())
                 .toList();
     }
 

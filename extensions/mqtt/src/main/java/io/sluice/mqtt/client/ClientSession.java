@@ -129,7 +129,18 @@ public final class ClientSession implements Feed.Subscriber {
     }
 
     public void onPublish(int packetId, Message message) {
-        receiver.onPublish(packetId, message);
+        receiver.onPublish(packetId, message, null);
+    }
+
+    /** @param message its payload may lack its end */
+    public void onOversized(int packetId, Message message) {
+        receiver.onPublish(
+                packetId,
+                message,
+                new Reason(
+                        Reason.IMPLEMENTATION_SPECIFIC_ERROR,
+                        "The packet is larger than sluice.mqtt.packet.max.bytes ("
+                                + node.limits().packetMaxBytes() + "), where it was cut off."));
     }
 
     public void onPubRel(int packetId) {
@@ -239,6 +250,10 @@ public final class ClientSession implements Feed.Subscriber {
 
     boolean isEnding() {
         return phase == Phase.ENDING || phase == Phase.ENDED;
+    }
+
+    String clientId() {
+        return clientId;
     }
 
     boolean isVersion5() {

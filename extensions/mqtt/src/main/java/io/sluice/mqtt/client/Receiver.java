@@ -5,6 +5,7 @@ import io.sluice.cluster.security.UserText;
 import io.sluice.mqtt.MqttMetrics;
 import io.sluice.mqtt.message.Message;
 import io.sluice.mqtt.message.Reason;
+import io.sluice.mqtt.route.RefusedMessages;
 import io.sluice.mqtt.state.Receipts;
 import java.util.BitSet;
 import java.util.List;
@@ -29,9 +30,6 @@ final class Receiver {
     private UUID producer;
     private long nextSequence;
 
-    /** The messages with QoS 2 of this connection that have had no final acknowledgement. */
-    private int unreleased;
-
     Receiver(ClientSession session, Receipts saved) {
         this.session = session;
         this.node = session.node;
@@ -47,25 +45,41 @@ final class Receiver {
                 : new Receipts(BitSet.valueOf(stored.toLongArray()), attempts, producer, nextSequence);
     }
 
-    void onPublish(int packetId, Message message) {
-        if (message.qos() == 2
-                && session.isVersion5()
-                && !stored.get(packetId)
-                && ++unreleased > node.limits().receiveMax()) {
-            node.metrics().reached(MqttMetrics.Limit.RECEIVE);
-            session.close(new Reason(
-                    Reason.RECEIVE_MAXIMUM_EXCEEDED,
-                    "More than " + node.limits().receiveMax() + " messages are in flight (sluice.mqtt.receive.max)."));
-            return;
-        }
+    /** @param refusal null unless the message is refused already */
+    void onPublish(int packetId, Message message, Reason refusal) {
         boolean numbered = message.qos() == 2 && (session.isPersistent() || !attempts.isEmpty());
         session.requests.add(numbered, message.weight(), done -> {
             if (message.qos() == 2 && stored.get(packetId)) {
                 done.accept(() -> session.replies.pubRec(packetId, Reason.SUCCESS));
+                return;
+            }
+            Consumer<Reason> answer = result -> done.accept(() -> answer(packetId, message, result));
+            if (refusal == null) {
+                store(packetId, message, numbered, result -> settle(message, result, answer));
             } else {
-                store(packetId, message, numbered, result -> done.accept(() -> answer(packetId, message, result)));
+                settle(message, refusal, answer);
             }
         });
+    }
+
+    /** A client that can't be told of a refusal would send the message for ever, so it is acknowledged once it is kept. */
+    private void settle(Message message, Reason result, Consumer<Reason> answer) {
+        if (result.isFailure()) {
+            node.metrics().refused.increment();
+        }
+        if (!result.isFailure() || result.code() == Reason.SERVER_UNAVAILABLE) {
+            answer.accept(result);
+            return;
+        }
+        node.metrics()
+                .log
+                .warn(
+                        "message " + result.code(),
+                        node.clock().millis(),
+                        () -> "A message of the MQTT client " + UserText.quoted(message.clientId()) + " goes to "
+                                + RefusedMessages.TOPIC + ": " + result.text());
+        boolean canRefuse = session.isVersion5() && message.qos() > 0;
+        node.publisher().keepRefused(message, result, node.thread(), kept -> answer.accept(canRefuse ? result : kept));
     }
 
     private void store(int packetId, Message message, boolean numbered, Consumer<Reason> result) {
@@ -123,9 +137,6 @@ final class Receiver {
     }
 
     private void answer(int packetId, Message message, Reason result) {
-        if (result.isFailure()) {
-            node.metrics().refused.increment();
-        }
         if (result.code() == Reason.SERVER_UNAVAILABLE
                 || (result.isFailure() && (message.qos() == 0 || !session.isVersion5()))) {
             session.close(result);
@@ -151,7 +162,6 @@ final class Receiver {
     private void free(int packetId, Runnable answer) {
         stored.clear(packetId);
         forgetAttempt(packetId);
-        unreleased = Math.max(0, unreleased - 1);
         session.commit(answer);
     }
 

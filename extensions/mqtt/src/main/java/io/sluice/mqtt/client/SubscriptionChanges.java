@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.client;
 
+import io.sluice.cluster.security.UserText;
 import io.sluice.mqtt.MqttMetrics;
 import io.sluice.mqtt.deliver.Delivery;
 import io.sluice.mqtt.message.Reason;
 import io.sluice.mqtt.message.TopicFilter;
 import io.sluice.mqtt.share.SharedSubscription;
 import io.sluice.mqtt.state.Subscription;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -21,16 +21,17 @@ import java.util.stream.IntStream;
 
 /** Carries out SUBSCRIBE and UNSUBSCRIBE for one connection, and holds its memberships in shared subscriptions. */
 final class SubscriptionChanges {
-    private static final int FILTER_BYTES_MAX = 512;
-    private static final int FILTER_LEVELS_MAX = 32;
 
     private final ClientSession session;
     private final Delivery delivery;
+    private final FilterBudget budget;
     private Map<String, SharedSubscription> groups = Map.of();
 
     SubscriptionChanges(ClientSession session, Delivery delivery) {
         this.session = session;
         this.delivery = delivery;
+        this.budget = new FilterBudget(
+                session.node.metrics().filterBytes, session.node.limits().subscriptionsMax(), session.isPersistent());
     }
 
     /**
@@ -41,6 +42,9 @@ final class SubscriptionChanges {
         Collection<Subscription> all = delivery.subscriptions().all();
         if (all.isEmpty()) {
             then.run();
+            return;
+        } else if (!budget.set(all)) {
+            session.close(new Reason(Reason.QUOTA_EXCEEDED, "The node has no memory for the filters of the session."));
             return;
         }
         session.node.feed().change(session, filtersOf(all), List.of(), positions -> {
@@ -66,14 +70,8 @@ final class SubscriptionChanges {
     void subscribe(int packetId, List<SubscriptionRequest> requests, Consumer<Runnable> done) {
         Map<String, Subscription> granted = new LinkedHashMap<>();
         List<Integer> codes = new ArrayList<>();
-        int room = session.node.limits().subscriptionsMax()
-                - delivery.subscriptions().all().size();
         for (SubscriptionRequest request : requests) {
-            boolean exists =
-                    delivery.subscriptions().get(request.name()) != null || granted.containsKey(request.name());
-            int code = grant(request, exists, exists || room > 0, granted);
-            room -= exists || code >= Reason.UNSPECIFIED_ERROR ? 0 : 1;
-            codes.add(code);
+            codes.add(grant(request, granted));
         }
         List<Subscription> joining = granted.values().stream()
                 .filter(each -> each.isShared() && !delivery.hasJoined(each.name()))
@@ -82,6 +80,10 @@ final class SubscriptionChanges {
         joining.forEach(each -> leave(each.name()));
         BiConsumer<String, Reason> refuse = (name, reason) -> {
             granted.remove(name);
+            session.node
+                    .metrics()
+                    .log
+                    .warn("share " + reason.code(), session.node.clock().millis(), () -> refusal(name, reason.text()));
             IntStream.range(0, codes.size())
                     .filter(index -> requests.get(index).name().equals(name))
                     .forEach(index -> codes.set(index, reason.code()));
@@ -101,20 +103,21 @@ final class SubscriptionChanges {
     }
 
     /** Returns the code for SUBACK. */
-    private int grant(SubscriptionRequest request, boolean exists, boolean hasRoom, Map<String, Subscription> granted) {
+    private int grant(SubscriptionRequest request, Map<String, Subscription> granted) {
+        boolean exists = delivery.subscriptions().get(request.name()) != null || granted.containsKey(request.name());
         Subscription subscription;
         try {
             subscription = request.toSubscription(exists);
         } catch (IllegalArgumentException invalid) {
-            return Reason.TOPIC_FILTER_INVALID;
+            return refuse(request, Reason.TOPIC_FILTER_INVALID, "The filter is invalid.");
         }
-        if (!hasRoom
-                || request.name().getBytes(StandardCharsets.UTF_8).length > FILTER_BYTES_MAX
-                || subscription.filter().levels() > FILTER_LEVELS_MAX) {
+        if (!session.rights.maySubscribe(subscription.filter())) {
+            return refuse(request, Reason.NOT_AUTHORIZED, "The user may not read it.");
+        }
+        String limit = exists ? null : budget.add(subscription);
+        if (limit != null) {
             session.node.metrics().reached(MqttMetrics.Limit.SUBSCRIPTIONS);
-            return Reason.QUOTA_EXCEEDED;
-        } else if (!session.rights.maySubscribe(subscription.filter())) {
-            return Reason.NOT_AUTHORIZED;
+            return refuse(request, Reason.QUOTA_EXCEEDED, limit);
         }
         // The retained messages of an earlier filter in the same packet stay due.
         granted.merge(
@@ -123,6 +126,20 @@ final class SubscriptionChanges {
                 (earlier, later) ->
                         later.retainedAfter() == null ? later.with(later.since(), earlier.retainedAfter()) : later);
         return subscription.qos();
+    }
+
+    private int refuse(SubscriptionRequest request, int code, String cause) {
+        session.node.metrics().log.warn(cause, session.node.clock().millis(), () -> refusal(request.name(), cause));
+        return code;
+    }
+
+    private String refusal(String filter, String cause) {
+        return "Refusing the filter " + UserText.quoted(filter) + " of the MQTT client "
+                + UserText.quoted(session.clientId()) + ": " + cause;
+    }
+
+    private void recount() {
+        budget.set(session.isEnding() ? List.of() : delivery.subscriptions().all());
     }
 
     private void joinAll(List<Subscription> joining, BiConsumer<String, Reason> refuse, Runnable then) {
@@ -165,6 +182,7 @@ final class SubscriptionChanges {
         session.node.feed().change(session, filtersOf(granted), List.of(), positions -> {
             delivery.setRunning(false);
             delivery.subscribe(List.copyOf(granted), positions);
+            recount();
             then.run();
         });
     }
@@ -182,11 +200,13 @@ final class SubscriptionChanges {
                 delivery.unsubscribe(name);
                 leave(name);
             }
+            recount();
             session.commit(() -> done.accept(() -> session.replies.unsubAck(packetId, codes)));
         });
     }
 
     void close() {
+        recount();
         session.node.feed().leave(session);
         groups.values().forEach(SharedSubscription::close);
         groups = Map.of();

@@ -24,6 +24,7 @@ import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.security.Identity;
 import io.sluice.cluster.security.Security;
 import io.sluice.cluster.security.Session;
+import io.sluice.cluster.security.UserText;
 import io.sluice.cluster.security.acl.Access;
 import io.sluice.mqtt.MqttMetrics;
 import io.sluice.mqtt.client.ClientSession;
@@ -51,6 +52,8 @@ import org.slf4j.LoggerFactory;
  */
 final class Connection extends ChannelInboundHandlerAdapter implements TimedHandler {
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
+    /** Mosquitto's bridges leave a will below this topic without being asked to. */
+    private static final String BRIDGE_STATES = "$SYS/broker/connection/";
 
     final Connections node;
     final LoopConnections loop;
@@ -142,7 +145,14 @@ final class Connection extends ChannelInboundHandlerAdapter implements TimedHand
         Rights rights = new AclRights(access, node.routes);
         Will will = terms.willOf(connect);
         Reason refusal = will == null ? null : ClientSession.refusal(will, rights, node.parts.feed());
-        if (refusal != null) {
+        if (refusal != null && will.message().topic().startsWith(BRIDGE_STATES)) {
+            node.metrics.log.warn(
+                    BRIDGE_STATES,
+                    loop.parts.clock().millis(),
+                    () -> "Ignoring the will of the MQTT bridge " + UserText.quoted(terms.clientId()) + ": "
+                            + refusal.text());
+            will = null;
+        } else if (refusal != null) {
             fail(refusal);
             return;
         }
@@ -251,7 +261,12 @@ final class Connection extends ChannelInboundHandlerAdapter implements TimedHand
                 flags.isRetain(),
                 terms.clientId(),
                 Properties.ofMessage(header.properties()));
-        session.onPublish(header.packetId(), message);
+        int bytes = 1 + Properties.varIntSize(flags.remainingLength()) + flags.remainingLength();
+        if (bytes > node.limits.packetMaxBytes()) {
+            session.onOversized(header.packetId(), message);
+        } else {
+            session.onPublish(header.packetId(), message);
+        }
         // The topic is stored with each record, also if an alias stands for it.
         int aliasedBytes = header.topicName().isEmpty() ? ByteBufUtil.utf8Bytes(topic) : 0;
         throttle(charge(QuotaType.PRODUCE, flags.remainingLength() + aliasedBytes));
@@ -285,14 +300,16 @@ final class Connection extends ChannelInboundHandlerAdapter implements TimedHand
     private void onSubscribe(MqttSubscribeMessage packet) {
         int identifier = (int) Properties.unsigned(
                 packet.idAndPropertiesVariableHeader().properties(), MqttProperties.SUBSCRIPTION_IDENTIFIER, 0);
+        // A bridge would send its own messages round in a circle, and must pass the retain flag on.
+        boolean bridge = channel.hasAttr(Connections.BRIDGE);
         session.onSubscribe(
                 packetId(packet),
                 packet.payload().topicSubscriptions().stream()
                         .map(each -> new SubscriptionRequest(
                                 each.topicFilter(),
                                 each.option().qos().value(),
-                                each.option().isNoLocal(),
-                                each.option().isRetainAsPublished(),
+                                bridge || each.option().isNoLocal(),
+                                bridge || each.option().isRetainAsPublished(),
                                 each.option().retainHandling().value(),
                                 identifier))
                         .toList());

@@ -4,6 +4,7 @@ package io.sluice.mqtt.connection;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoop;
+import io.netty.util.AttributeKey;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.security.UserText;
 import io.sluice.cluster.service.ServiceContext;
@@ -17,6 +18,7 @@ import io.sluice.mqtt.route.Routes;
 import io.sluice.mqtt.session.Owner;
 import io.sluice.mqtt.session.SessionCoordinators;
 import io.sluice.mqtt.share.SharedSubscriptions;
+import java.net.SocketAddress;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.UUID;
@@ -33,6 +35,9 @@ import org.slf4j.LoggerFactory;
 
 /** The MQTT connections of one node, on all its ports. Thread-safe. */
 public final class Connections {
+    /** The channel of a bridge has this attribute. */
+    public static final AttributeKey<Boolean> BRIDGE = AttributeKey.valueOf("sluice.mqtt.bridge");
+
     /** Connections may wait with this many bytes for their sockets, beyond a small buffer each. */
     static final long OUTPUT_BYTES_MAX = 64 << 20;
 
@@ -127,6 +132,11 @@ public final class Connections {
                 .map(topic -> new Reason(Reason.SERVER_UNAVAILABLE, topic.taken()))
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Logs why the handshake of a WebSocket is refused. */
+    public void reportHandshake(SocketAddress client, String reason) {
+        metrics.log.warn(reason, clock.millis(), () -> "Refusing the MQTT WebSocket from " + client + ": " + reason);
     }
 
     /** Counts a connection that this node has refused or ended. A fleet can cause thousands, so only a few are logged. */

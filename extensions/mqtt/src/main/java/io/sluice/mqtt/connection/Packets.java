@@ -46,16 +46,17 @@ final class Packets {
     }
 
     MqttMessage connAck(boolean sessionPresent, MqttLimits limits) {
-        return connAck(0, sessionPresent, terms.forConnAck(limits));
+        // MQTT 3.1 has no flag for a session that is present.
+        return connAck(0, sessionPresent && terms.version() > 3, terms.forConnAck(limits));
     }
 
-    /** Null where 3.1.1 only closes the connection. */
+    /** Null where the connection is only closed. Many clients never return after a refusal, so a passing state gets none. */
     MqttMessage refusal(Reason reason) {
         int code = reason.code();
-        if (terms.version5()) {
-            boolean ofDisconnect = code == Reason.SERVER_SHUTTING_DOWN
-                    || code == Reason.SESSION_TAKEN_OVER
-                    || code == Reason.ADMINISTRATIVE_ACTION;
+        if (reason.isRetriable()) {
+            return null;
+        } else if (terms.version5()) {
+            boolean ofDisconnect = code == Reason.SESSION_TAKEN_OVER || code == Reason.ADMINISTRATIVE_ACTION;
             return connAck(
                     ofDisconnect
                             ? Reason.SERVER_UNAVAILABLE

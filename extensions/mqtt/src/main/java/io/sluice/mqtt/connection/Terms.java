@@ -21,7 +21,7 @@ import java.util.UUID;
  * @param explains whether acknowledgements may have a reason string
  */
 record Terms(
-        boolean version5,
+        int version,
         String clientId,
         boolean assignedId,
         int keepAliveSeconds,
@@ -39,7 +39,7 @@ record Terms(
 
     /** For the answer to a CONNECT that could not be read. */
     static Terms unknown(boolean version5) {
-        return new Terms(version5, null, false, 0, false, 0, false, 1, PACKET_MAX, 0, true);
+        return new Terms(version5 ? 5 : 4, null, false, 0, false, 0, false, 1, PACKET_MAX, 0, true);
     }
 
     static Terms of(MqttConnectMessage connect, MqttLimits limits) {
@@ -55,7 +55,7 @@ record Terms(
                 ? Properties.unsigned(properties, MqttProperties.SESSION_EXPIRY_INTERVAL, 0)
                 : header.isCleanSession() ? 0 : expiryMax;
         return new Terms(
-                version5,
+                header.version(),
                 clientId.isEmpty() ? "auto-" + UUID.randomUUID() : clientId,
                 clientId.isEmpty(),
                 keepAliveLowered ? keepAliveMax : keepAlive,
@@ -68,6 +68,10 @@ record Terms(
                         limits.topicAliasesMax(),
                         Properties.unsigned(properties, MqttProperties.TOPIC_ALIAS_MAXIMUM, 0)),
                 Properties.unsigned(properties, MqttProperties.REQUEST_PROBLEM_INFORMATION, 1) == 1);
+    }
+
+    boolean version5() {
+        return version == 5;
     }
 
     /** Null if the client has none. */

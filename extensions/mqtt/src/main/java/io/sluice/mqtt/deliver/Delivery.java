@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.deliver;
 
+import io.sluice.cluster.security.UserText;
 import io.sluice.mqtt.MqttMetrics;
 import io.sluice.mqtt.feed.MessageLog;
 import io.sluice.mqtt.feed.PartitionId;
@@ -258,6 +259,14 @@ public final class Delivery {
             return false;
         } else if (!port.fits(packet)) {
             node.metrics().skipped(MqttMetrics.Skip.TOO_LARGE);
+            node.metrics()
+                    .log
+                    .warn(
+                            "too large for its subscriber",
+                            node.clock().millis(),
+                            () -> "Skipping a message of "
+                                    + UserText.quoted(packet.stored().message().topic())
+                                    + " for an MQTT client whose maximum packet size is smaller");
             return false;
         }
         return true;

@@ -44,4 +44,13 @@ public record Reason(int code, String text) {
     public boolean isFailure() {
         return code >= UNSPECIFIED_ERROR;
     }
+
+    /** Whether the same CONNECT may succeed later. */
+    public boolean isRetriable() {
+        return switch (code) {
+            case SERVER_UNAVAILABLE, SERVER_BUSY, SERVER_SHUTTING_DOWN, QUOTA_EXCEEDED, CONNECTION_RATE_EXCEEDED ->
+                true;
+            default -> false;
+        };
+    }
 }

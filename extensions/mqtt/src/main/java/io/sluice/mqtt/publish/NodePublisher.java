@@ -14,6 +14,7 @@ import io.sluice.log.ErrorCode;
 import io.sluice.mqtt.message.Message;
 import io.sluice.mqtt.message.Reason;
 import io.sluice.mqtt.route.NodeRoutes;
+import io.sluice.mqtt.route.RefusedMessages;
 import io.sluice.mqtt.route.Routes;
 import io.sluice.mqtt.route.Target;
 import java.time.Duration;
@@ -58,10 +59,17 @@ public final class NodePublisher implements Publisher {
     public void publish(Message message, Executor executor, Consumer<Reason> result) {
         Routes current = routes.current();
         Target target = current.target(message.topic());
-        Write write = new Write(current.record(message, target), executor, result);
+        add(target.topic(), new Write(current.record(message, target), executor, result));
+    }
+
+    @Override
+    public void keepRefused(Message message, Reason reason, Executor executor, Consumer<Reason> result) {
+        add(RefusedMessages.TOPIC, new Write(RefusedMessages.record(message, reason), executor, result));
+    }
+
+    private void add(String topic, Write write) {
         if (waiting.admit(write)) {
-            topics.computeIfAbsent(target.topic(), name -> new TopicQueues(name))
-                    .add(write);
+            topics.computeIfAbsent(topic, name -> new TopicQueues(name)).add(write);
         }
     }
 

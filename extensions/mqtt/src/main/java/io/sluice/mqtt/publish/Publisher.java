@@ -17,6 +17,9 @@ public interface Publisher {
     /** Shares a batch with other connections. Messages for one partition are stored in the order of the calls. */
     void publish(Message message, Executor executor, Consumer<Reason> result);
 
+    /** Writes a message that was refused for good to {@link io.sluice.mqtt.route.RefusedMessages#TOPIC}. */
+    void keepRefused(Message message, Reason reason, Executor executor, Consumer<Reason> result);
+
     /** The partition that a message gets now. It is 0 while the topic is missing. */
     int partitionOf(Message message);
 

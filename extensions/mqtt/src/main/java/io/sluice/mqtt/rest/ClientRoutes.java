@@ -28,7 +28,7 @@ record ClientRoutes(Node node, InstantSource clock) implements Routes {
     private static final String PATH = "/v1/mqtt/clients";
     private static final int LIMIT_DEFAULT = 100;
     private static final int NO_CONTENT = 204;
-    private static final int VERSION_5 = 5;
+    private static final Map<Integer, String> VERSIONS = Map.of(3, "3.1", 4, "3.1.1", 5, "5");
 
     @Override
     public List<Endpoint> endpoints() {
@@ -77,7 +77,7 @@ record ClientRoutes(Node node, InstantSource clock) implements Routes {
         json.put("node", client.node() < 0 ? null : client.node());
         json.put("address", client.address());
         json.put("listener", client.listener());
-        json.put("version", client.version() == VERSION_5 ? "5" : "3.1.1");
+        json.put("version", VERSIONS.get(client.version()));
         json.put("expirySeconds", client.expirySeconds());
         json.put("subscriptions", client.subscriptions() < 0 ? null : client.subscriptions());
         json.put("waiting", client.waiting());

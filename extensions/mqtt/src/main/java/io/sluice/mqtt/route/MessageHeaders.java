@@ -84,7 +84,7 @@ final class MessageHeaders {
         return headers;
     }
 
-    private static void add(List<Header> headers, String name, Object value) {
+    static void add(List<Header> headers, String name, Object value) {
         if (value != null) {
             headers.add(new Header(name, MqttStrings.encode(value.toString())));
         }

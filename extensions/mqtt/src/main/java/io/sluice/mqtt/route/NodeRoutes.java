@@ -26,6 +26,8 @@ public final class NodeRoutes {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeRoutes.class);
     private static final int CREATE_TIMEOUT_MS = 10_000;
+    private static final String TOPIC_LIMIT = "message.max.bytes";
+    private static final long RECORD_OVERHEAD_BYTES = 128 << 10;
 
     private record Parsed(MetadataImage image, String text, Routes routes) {}
 
@@ -120,7 +122,20 @@ public final class NodeRoutes {
 
     /** One partition keeps the order across MQTT topics. Whoever needs more creates the topic beforehand. */
     private NewTopic newTopic(String name) {
-        return new NewTopic(name, 1, node.settings().defaultReplicationFactor(), List.of(), Map.of());
+        return new NewTopic(name, 1, node.settings().defaultReplicationFactor(), List.of(), configs(name));
+    }
+
+    /** A topic takes the largest packet, unless the operator has chosen a limit for all topics. */
+    private Map<String, String> configs(String name) {
+        if (name.equals(RefusedMessages.TOPIC)) {
+            return RefusedMessages.CONFIGS;
+        }
+        long bytes = node.settings().intValue("sluice.mqtt.packet.max.bytes") + RECORD_OVERHEAD_BYTES;
+        boolean chosen = node.settings().values().containsKey(TOPIC_LIMIT)
+                || node.metadata().brokerConfig(null).containsKey(TOPIC_LIMIT);
+        return chosen || bytes <= node.settings().intValue(TOPIC_LIMIT)
+                ? Map.of()
+                : Map.of("max.message.bytes", String.valueOf(bytes));
     }
 
     private static ProduceException failure(TopicResult result) {

@@ -46,7 +46,7 @@ record Route(TopicFilter filter, int keyLevel, String beforeKey, String afterKey
         TopicNames.violation(topic).ifPresent(violation -> {
             throw new IllegalArgumentException(violation + ".");
         });
-        if (InternalTopics.isShownAsInternal(topic)) {
+        if (InternalTopics.isShownAsInternal(topic) || topic.equals(RefusedMessages.TOPIC)) {
             throw new IllegalArgumentException("The topic " + UserText.quoted(topic) + " is internal.");
         }
     }

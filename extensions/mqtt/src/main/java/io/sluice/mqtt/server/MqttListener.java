@@ -109,7 +109,7 @@ final class MqttListener {
                 name,
                 tls ? Optional.of(new TlsEngines(node.tls(name))) : Optional.empty(),
                 node.settings().security().mqttRequiresLogin(name),
-                new WebSocketUpgrade.Pages(origins, HostRule.of(node)));
+                new WebSocketUpgrade.Pages(origins, HostRule.of(node), connections::reportHandshake));
         // This starts loading the keys, so that the first token need not wait for them.
         node.security().checksTokens(name);
         if (port.requiresLogin() && !tls && !address.getAddress().isLoopbackAddress()) {

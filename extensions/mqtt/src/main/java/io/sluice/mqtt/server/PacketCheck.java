@@ -8,6 +8,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.mqtt.MqttMessageType;
 import io.netty.handler.codec.mqtt.MqttProperties;
 import io.sluice.mqtt.connection.PacketException;
+import io.sluice.mqtt.message.Reason;
 
 /**
  * Refuses what the standards forbid in a packet from a client, as far as the packet alone shows it. Netty's decoder lets much of that
@@ -61,6 +62,15 @@ final class PacketCheck {
         }
     }
 
+    /** MQTT 3.1 also marks a repeated PUBREL, SUBSCRIBE or UNSUBSCRIBE with DUP. Returns the first byte without that. */
+    static int withoutDup(int first) {
+        return isPublish(first) ? first : first & ~DUP;
+    }
+
+    static boolean isPublish(int first) {
+        return first >> 4 == MqttMessageType.PUBLISH.value();
+    }
+
     /** @param body where a CONNECT continues after its fixed header; it may be incomplete */
     static boolean showsVersion5(ByteBuf bytes, int body) {
         return bytes.writerIndex() - body >= NAME_AND_VERSION_BYTES
@@ -94,8 +104,11 @@ final class PacketCheck {
     }
 
     private static void connect(PacketFields fields, boolean version5) {
-        if (fields.twoBytes() != Integer.BYTES || fields.fourBytes() != NAME || (fields.oneByte() != 4 && !version5)) {
-            throw new PacketException(PacketException.UNSUPPORTED_VERSION, "only MQTT 3.1.1 and 5 are supported");
+        String name = fields.last(fields.string());
+        int version = fields.oneByte() & ~PacketRewrites.BRIDGE;
+        boolean version31 = name.equals("MQIsdp") && version == PacketRewrites.VERSION_3_1;
+        if (!version5 && !version31 && !(name.equals("MQTT") && version == 4)) {
+            throw new PacketException(PacketException.UNSUPPORTED_VERSION, "only MQTT 3.1, 3.1.1 and 5 are supported");
         }
         int flags = fields.oneByte();
         if ((flags & RESERVED) != 0
@@ -106,7 +119,9 @@ final class PacketCheck {
         }
         fields.twoBytes();
         properties(fields, PropertyCheck.CONNECT, version5);
-        fields.string();
+        if (fields.string() == 0 && version31) {
+            throw new PacketException(Reason.CLIENT_IDENTIFIER_NOT_VALID, "MQTT 3.1 needs a client id");
+        }
         if ((flags & WILL) != 0) {
             will(fields, version5);
         }

@@ -10,6 +10,7 @@ import io.netty.handler.codec.mqtt.MqttDecoder;
 import io.netty.handler.codec.mqtt.MqttEncoder;
 import io.netty.handler.codec.mqtt.MqttVersion;
 import io.netty.util.AttributeKey;
+import io.sluice.mqtt.connection.Connections;
 import io.sluice.mqtt.connection.PacketException;
 import io.sluice.mqtt.connection.TimedHandler;
 import java.util.concurrent.Future;
@@ -21,6 +22,9 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>It calls Netty's decoder and encoder itself. As handlers of their own, they would cost each idle connection 270 bytes. The payload
  * of a PUBLISH is valid only while the next handler reads it.
+ *
+ * <p>A PUBLISH above the limit is passed on with its end cut off, so that it can be answered. A client would otherwise send it
+ * again on each connection. What remains is still above the limit.
  *
  * <pre>
  *   1 byte         type and flags
@@ -41,10 +45,14 @@ final class PacketFraming extends ChannelDuplexHandler {
     private final PacketLimits limits;
     private ByteBuf partial;
     private int reserved;
+    /** The bytes of the partial packet that lay beyond the limit. */
+    private int skipped;
+
     private long partialSinceNanos;
     private Future<?> timer;
     private boolean connected;
     private boolean version5;
+    private boolean version31;
     private boolean stopped;
     private boolean readsOn;
 
@@ -98,12 +106,18 @@ final class PacketFraming extends ChannelDuplexHandler {
 
     private void append(ChannelHandlerContext ctx, ByteBuf bytes) throws Exception {
         int size = size(partial);
-        int count = size == UNKNOWN ? 1 : Math.min(bytes.readableBytes(), size - partial.readableBytes());
+        int kept = Math.min(size, limits.bytesMax(!connected) + HEADER_BYTES_MAX + 1);
+        int count = size == UNKNOWN ? 1 : Math.min(bytes.readableBytes(), kept - partial.readableBytes());
         if (count > partial.writableBytes()) {
-            grow(Math.min(size, Math.max(2 * partial.capacity(), partial.readableBytes() + count)));
+            grow(Math.min(kept, Math.max(2 * partial.capacity(), partial.readableBytes() + count)));
         }
         partial.writeBytes(bytes, count);
-        if (partial.readableBytes() == size(partial)) {
+        if (partial.readableBytes() == kept) {
+            int beyond = Math.min(bytes.readableBytes(), size - kept - skipped);
+            bytes.skipBytes(beyond);
+            skipped += beyond;
+        }
+        if (partial.readableBytes() + skipped == size(partial)) {
             ByteBuf packet = partial.retain();
             dropPartial();
             try {
@@ -129,6 +143,9 @@ final class PacketFraming extends ChannelDuplexHandler {
             return UNKNOWN;
         }
         int start = bytes.readerIndex();
+        if (version31) {
+            bytes.setByte(start, PacketCheck.withoutDup(bytes.getUnsignedByte(start)));
+        }
         PacketCheck.firstByte(bytes.getUnsignedByte(start), connected, version5);
         int length = 0;
         for (int at = 1; at < bytes.readableBytes(); at++) {
@@ -136,7 +153,9 @@ final class PacketFraming extends ChannelDuplexHandler {
             length |= (digit & 0x7F) << (7 * (at - 1));
             if (digit >= 0) {
                 version5 |= !connected && PacketCheck.showsVersion5(bytes, start + at + 1);
-                return withinLimit(at + 1 + length);
+                return PacketCheck.isPublish(bytes.getUnsignedByte(start))
+                        ? at + 1 + length
+                        : withinLimit(at + 1 + length);
             }
             if (at + 1 == HEADER_BYTES_MAX) {
                 throw PacketFields.malformed("the length of a packet has more than four bytes");
@@ -156,9 +175,15 @@ final class PacketFraming extends ChannelDuplexHandler {
         return size;
     }
 
-    private void pass(ChannelHandlerContext ctx, ByteBuf packet) throws Exception {
+    private void pass(ChannelHandlerContext ctx, ByteBuf bytes) throws Exception {
+        ByteBuf packet = PacketRewrites.shortened(bytes, limits.bytesMax(!connected));
         PacketCheck.whole(packet, version5);
         if (!connected) {
+            int version = PacketRewrites.takeVersion(packet);
+            version31 = (version & ~PacketRewrites.BRIDGE) == PacketRewrites.VERSION_3_1;
+            if (version >= PacketRewrites.BRIDGE) {
+                ctx.channel().attr(Connections.BRIDGE).set(true);
+            }
             connected = true;
             cancelTimer();
         }
@@ -236,6 +261,7 @@ final class PacketFraming extends ChannelDuplexHandler {
             partial = null;
             limits.release(reserved);
             reserved = 0;
+            skipped = 0;
         }
     }
 

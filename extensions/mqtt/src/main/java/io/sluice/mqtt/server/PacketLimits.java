@@ -37,7 +37,7 @@ final class PacketLimits {
         MqttLimits limits = MqttLimits.of(settings);
         return new PacketLimits(
                 limits.packetMaxBytes(),
-                Math.max(limits.packetMaxBytes(), settings.longValue("sluice.mqtt.memory.max.bytes")),
+                Math.max(2L * limits.packetMaxBytes(), settings.longValue("sluice.mqtt.memory.max.bytes")),
                 limits.connectTimeoutMs(),
                 settings.longValue("sluice.mqtt.packet.timeout.ms"));
     }

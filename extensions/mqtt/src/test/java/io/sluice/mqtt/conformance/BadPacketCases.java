@@ -161,11 +161,11 @@ abstract class BadPacketCases extends ConformanceCases {
     }
 
     @BothVersions
-    @DisplayName("[MQTT-3.2.2-15] so does the header of a packet above the limit")
+    @DisplayName("so does the header of a SUBSCRIBE above the limit")
     void oversized(Version version) {
-        assertOnlySenderIsClosed(version, new Bytes().u8(0x30).varint(1 << 20).toArray(), 0x95);
+        assertOnlySenderIsClosed(version, new Bytes().u8(0x82).varint(8 << 20).toArray(), 0x95);
         assertOnlySenderIsClosed(
-                version, new Bytes().u8(0x30).varint(268_435_455).toArray(), 0x95);
+                version, new Bytes().u8(0x82).varint(268_435_455).toArray(), 0x95);
     }
 
     @BothVersions

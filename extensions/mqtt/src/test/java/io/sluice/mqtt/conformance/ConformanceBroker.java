@@ -1,26 +1,33 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.conformance;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.sluice.cluster.config.SecuritySettings;
 import io.sluice.cluster.share.ShareGroups;
 import io.sluice.kafka.testing.Cluster;
 import io.sluice.mqtt.MqttService;
+import io.sluice.mqtt.route.RefusedMessages;
 import io.sluice.mqtt.server.MqttProtocol;
 import io.sluice.testing.node.TestNodes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -29,6 +36,8 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** The broker of the conformance tests. With {@code -Dsluice.mqtt.test.port}, they talk to another one on this machine, to check the tests. */
 final class ConformanceBroker implements AutoCloseable {
@@ -43,6 +52,9 @@ final class ConformanceBroker implements AutoCloseable {
 
     /** A first level under which nobody may publish or subscribe. */
     static final String DENIED = "denied";
+
+    /** Nobody may publish to this topic either. */
+    static final String DENIED_BRIDGE_STATE = "$SYS/broker/connection/denied/state";
 
     private static final Integer OTHER_PORT = Integer.getInteger("sluice.mqtt.test.port");
 
@@ -61,12 +73,15 @@ final class ConformanceBroker implements AutoCloseable {
 
     /** A node that serves Kafka's protocol and MQTT. */
     static Cluster start(Path data, Map<String, String> settings) throws IOException {
+        return cluster(data, settings).start();
+    }
+
+    static Cluster cluster(Path data, Map<String, String> settings) {
         Map<String, String> all = new HashMap<>(settings);
         all.put("sluice.mqtt.listen", "127.0.0.1:0");
         return new Cluster(data, 1, id -> all)
                 .withNodes(options -> options.withServices(List.of(ShareGroups.SERVICE, MqttService.SERVICE)))
-                .with(nodes -> nodes.serving((node, meters) -> TestNodes.Servers.of(node, MqttProtocol.ports(meters))))
-                .start();
+                .with(nodes -> nodes.serving((node, meters) -> TestNodes.Servers.of(node, MqttProtocol.ports(meters))));
     }
 
     static ConformanceBroker withRoutes(Path data) throws Exception {
@@ -89,10 +104,14 @@ final class ConformanceBroker implements AutoCloseable {
                             new NewTopic(SPREAD, 3, (short) 1)))
                     .all()
                     .get();
-            AclBinding denial = new AclBinding(
-                    new ResourcePattern(ResourceType.TOPIC, "mqtt:" + DENIED + "/", PatternType.PREFIXED),
-                    new AccessControlEntry("User:*", "*", AclOperation.ALL, AclPermissionType.DENY));
-            started.admin.createAcls(List.of(denial)).all().get();
+            started.admin
+                    .createAcls(Stream.of(DENIED + "/#", DENIED_BRIDGE_STATE)
+                            .map(name -> new AclBinding(
+                                    new ResourcePattern(ResourceType.TOPIC, "mqtt:" + name, PatternType.LITERAL),
+                                    new AccessControlEntry("User:*", "*", AclOperation.ALL, AclPermissionType.DENY)))
+                            .toList())
+                    .all()
+                    .get();
         }
         return started;
     }
@@ -112,6 +131,32 @@ final class ConformanceBroker implements AutoCloseable {
                 .partitionResult(partition)
                 .get()
                 .offset();
+    }
+
+    /** Waits for the refused message of an MQTT topic. */
+    ConsumerRecord<String, byte[]> refused(String mqttTopic) {
+        assumeTrue(admin != null, "only Sluice keeps refused messages");
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers",
+                broker.bootstrap(),
+                "auto.offset.reset",
+                "earliest",
+                "allow.auto.create.topics",
+                false);
+        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new ByteArrayDeserializer())) {
+            consumer.assign(List.of(new TopicPartition(RefusedMessages.TOPIC, 0)));
+            return await().pollInSameThread()
+                    .pollInterval(Duration.ofMillis(1))
+                    .until(
+                            () -> StreamSupport.stream(
+                                            consumer.poll(Duration.ofMillis(100))
+                                                    .spliterator(),
+                                            false)
+                                    .filter(record -> record.key().equals(mqttTopic))
+                                    .findFirst(),
+                            Optional::isPresent)
+                    .orElseThrow();
+        }
     }
 
     @Override

@@ -56,5 +56,8 @@ class ConformanceIT {
     class Shared extends SharedCases {}
 
     @Nested
+    class Devices extends DeviceCases {}
+
+    @Nested
     class BadPackets extends BadPacketCases {}
 }

@@ -153,7 +153,7 @@ abstract class ConnectCases extends ConformanceCases {
     }
 
     @ParameterizedTest
-    @CsvSource({"MQTT, 3", "MQTT, 6", "MQIsdp, 3", "MQTX, 4", "MQTX, 5"})
+    @CsvSource({"MQTT, 3", "MQTT, 6", "MQIsdp, 4", "MQTX, 4", "MQTX, 5"})
     @DisplayName("[MQTT-3.1.2-1] [MQTT-3.1.2-2] [3.1.1: MQTT-3.1.2-1] [3.1.1: MQTT-3.1.2-2]"
             + " another protocol or version is refused in the form that old clients understand")
     void otherVersion(String name, int level) {
@@ -171,7 +171,7 @@ abstract class ConnectCases extends ConformanceCases {
 
         assertThat(connAck.number(Property.RECEIVE_MAXIMUM)).isEqualTo(64);
         assertThat(connAck.number(Property.TOPIC_ALIAS_MAXIMUM)).isEqualTo(16);
-        assertThat(connAck.number(Property.MAXIMUM_PACKET_SIZE)).isEqualTo(1 << 20);
+        assertThat(connAck.number(Property.MAXIMUM_PACKET_SIZE)).isEqualTo(8 << 20);
         assertThat(List.of(
                         Property.RESPONSE_INFORMATION,
                         Property.AUTHENTICATION_METHOD,

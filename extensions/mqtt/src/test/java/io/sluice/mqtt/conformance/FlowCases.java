@@ -96,35 +96,18 @@ abstract class FlowCases extends ConformanceCases {
     }
 
     @Test
-    @DisplayName("[MQTT-3.3.4-7] a client may fill the server's window, but not exceed it")
-    void windowOfServer() {
-        RawMqtt publisher = connect(V5);
-        int max = (int) publisher.connAck().number(Property.RECEIVE_MAXIMUM);
-        IntStream.rangeClosed(1, max)
-                .forEach(n -> publisher.send(message(topic, "a").qos(2), n));
-        IntStream.rangeClosed(1, max).forEach(n -> publisher.acknowledgement(PUBREC, n));
-        publisher.send(PUBREL, 1).acknowledgement(PUBCOMP, 1);
-        publisher.send(message(topic, "a").qos(2), 1).acknowledgement(PUBREC, 1);
-
-        publisher.send(message(topic, "a").qos(2), max + 1);
-
-        assertDisconnected(publisher, 0x93);
-    }
-
-    @Test
-    @DisplayName("[MQTT-3.3.4-7] nor may a burst that waits for no answer")
+    @DisplayName("[MQTT-3.3.4-7] a client that exceeds the server's window, as MQTT.js does, stays connected")
     void burstAboveWindowOfServer() {
         RawMqtt publisher = connect(V5);
         Bytes burst = new Bytes();
-        IntStream.rangeClosed(1, (int) publisher.connAck().number(Property.RECEIVE_MAXIMUM) + 1)
+        IntStream.rangeClosed(1, 200)
                 .forEach(n -> burst.raw(message(topic, "a").qos(2).encode(V5, n)));
 
-        List<Packet> answers = publisher.send(burst.toArray()).untilClosed();
+        publisher.send(burst.toArray());
 
-        assertThat(answers)
-                .filteredOn(answer -> answer.type() != PUBREC)
-                .extracting(Packet::reason)
-                .containsExactly(0x93);
+        IntStream.rangeClosed(1, 200)
+                .forEach(n -> assertThat(publisher.acknowledgement(PUBREC, n).reason())
+                        .isZero());
     }
 
     @ParameterizedTest

@@ -55,6 +55,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,6 +65,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class MqttSecurityIT {
     private static final int BAD_LOGIN = 0x86;
+    /** Stands for the code of a CONNACK that has not come. */
+    static final int CLOSED = -1;
+
     private static final int NOT_AUTHORIZED = 0x87;
     private static final int QUOTA_EXCEEDED = 0x97;
     private static final int MAXIMUM_CONNECT_TIME = 0xA0;
@@ -202,13 +206,10 @@ class MqttSecurityIT {
         device.publish(own, "end", 1);
 
         assertThat(device.receiveUntil("end")).isEmpty();
-        // A message with QoS 0 has no acknowledgement that could name the reason.
-        assertThat(device.publish("trucks/bob/position", "forged", 0).untilClosed())
-                .map(Packet::reason)
-                .containsExactly(NOT_AUTHORIZED);
+        device.publish("trucks/bob/position", "forged", 0).publish(own, "still connected", 1);
         assertThat(office.publish(own, "last", 1).receiveUntil("last"))
                 .map(Packet::text)
-                .containsExactly("private", "end");
+                .containsExactly("private", "end", "still connected");
     }
 
     @Test
@@ -363,12 +364,13 @@ class MqttSecurityIT {
     }
 
     @Test
+    @DisplayName("[3.1.1: MQTT-4.8.0-2] a connection above the limit is closed until another ends")
     void aConnectionAboveTheLimitIsRefusedUntilAnotherEnds() {
         List<RawMqtt> all = IntStream.range(0, CONNECTIONS_MAX)
                 .mapToObj(i -> connect("ann"))
                 .toList();
 
-        assertThat(refusal(as("bob", ""))).isEqualTo(QUOTA_EXCEEDED);
+        assertThat(refusal(as("bob", ""))).isEqualTo(CLOSED);
 
         all.forEach(RawMqtt::ping);
         all.get(0).disconnect();
@@ -380,9 +382,8 @@ class MqttSecurityIT {
         IntStream.range(0, SESSIONS_MAX)
                 .forEach(i -> connect(as("ann", "truck-" + i).persistent()).disconnect());
 
-        assertThat(refusal(as("ann", "another"))).isEqualTo(QUOTA_EXCEEDED);
-        assertThat(open(Version.V3_1_1).tryConnect(as("ann", "another")).reason())
-                .isEqualTo(3);
+        assertThat(refusal(as("ann", "another"))).isEqualTo(CLOSED);
+        assertThat(open(Version.V3_1_1).isAnswered(as("ann", "another"))).isFalse();
         assertThat(connect(as("ann", "truck-0").persistent()).connAck().sessionPresent())
                 .isTrue();
     }
@@ -479,7 +480,7 @@ class MqttSecurityIT {
 
     int refusal(Connect connect) {
         try (RawMqtt client = open(Version.V5)) {
-            return client.tryConnect(connect).reason();
+            return client.isAnswered(connect) ? client.connAck().reason() : CLOSED;
         }
     }
 

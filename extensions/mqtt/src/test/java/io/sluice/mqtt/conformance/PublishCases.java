@@ -7,7 +7,6 @@ import static io.sluice.testing.mqtt.PacketType.PUBCOMP;
 import static io.sluice.testing.mqtt.PacketType.PUBREC;
 import static io.sluice.testing.mqtt.PacketType.PUBREL;
 import static io.sluice.testing.mqtt.Publish.message;
-import static io.sluice.testing.mqtt.Version.V3_1_1;
 import static io.sluice.testing.mqtt.Version.V5;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -246,28 +245,6 @@ abstract class PublishCases extends ConformanceCases {
         assertThat(publisher.acknowledgement(PUBACK, 2).reason()).isGreaterThanOrEqualTo(0x80);
         assertThat(publisher.acknowledgement(PUBACK, 3).reason()).isZero();
         assertThat(texts(subscriber.receiveUntil("after"))).containsExactly("before");
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    @DisplayName("[3.1.1: MQTT-4.8.0-2] a refused message is not acknowledged in 3.1.1, and closes the connection")
-    void refusalWithoutCodes(int qos) {
-        RawMqtt publisher = connect(V3_1_1);
-
-        publisher.send(refused().qos(qos), 1);
-
-        assertThat(publisher.untilClosed()).isEmpty();
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2})
-    @DisplayName("[3.1.1: MQTT-3.3.5-2] so does a message that the client has no right to publish")
-    void deniedWithoutCodes(int qos) {
-        RawMqtt publisher = connect(V3_1_1);
-
-        publisher.send(message(ConformanceBroker.DENIED + "/" + topic, "a").qos(qos), 1);
-
-        assertThat(publisher.untilClosed()).isEmpty();
     }
 
     @ParameterizedTest

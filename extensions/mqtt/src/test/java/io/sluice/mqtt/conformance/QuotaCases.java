@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 
 /** The quotas of Kafka's clients, at the broker of {@link MqttSecurityIT}. Its window is one to two seconds long. */
 abstract class QuotaCases {
-    private static final int CONNECTION_RATE_EXCEEDED = 0x9F;
 
     private final MqttSecurityIT node;
     private final Map<Map<String, String>, String> quotas = new HashMap<>();
@@ -128,7 +127,7 @@ abstract class QuotaCases {
         RawMqtt earlier = node.connect("ann");
         setQuota(Map.of("ip", "127.0.0.1"), "connection_creation_rate", 1);
 
-        await().pollInterval(Duration.ofMillis(1)).until(() -> node.refusal(as("bob", "")) == CONNECTION_RATE_EXCEEDED);
+        await().pollInterval(Duration.ofMillis(1)).until(() -> node.refusal(as("bob", "")) == MqttSecurityIT.CLOSED);
 
         earlier.ping();
         await().until(() -> node.refusal(as("bob", "")) == 0);

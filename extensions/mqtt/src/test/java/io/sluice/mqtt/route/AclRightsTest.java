@@ -2,6 +2,7 @@
 package io.sluice.mqtt.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.cluster.security.AuditLog;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AclRightsTest {
     private static final Routes ROUTES = Routes.parse("factory/#=factory");
@@ -80,6 +82,13 @@ class AclRightsTest {
         "mqtt:trucks/{user}~, 1, trucks/1, true",
         "mqtt:t{user}, 1, t1, false",
         "mqtt:a/{user}, a, a/a, true",
+        "mqtt !mqtt:house/locks/#, 17, house/locks/front, false",
+        "mqtt !mqtt:house/locks/#, 17, house/locks, false",
+        "mqtt !mqtt:house/locks/#, 17, house/lockers, true",
+        "mqtt:house/+/light, 17, house/hall/light, true",
+        "mqtt:house/+/light, 17, house/hall/light/a, false",
+        "mqtt:house/+/light, 17, house/hall, false",
+        "mqtt:+/{user}/#, 17, trucks/18/a, false",
         "mqtt !mqtt:{user}/secret, 17, 17/secret, false"
     })
     void anAllowOfEitherKindPermitsAndADenyForbids(String words, String user, String topic, boolean allowed) {
@@ -100,6 +109,11 @@ class AclRightsTest {
         "mqtt !mqtt:secret/~, +/a, true",
         "mqtt:a/~ !mqtt, a/#, false",
         "mqtt:a/b, +/b, true",
+        "mqtt !mqtt:a/#, a/+/c, false",
+        "mqtt !mqtt:a/+, a/#, true",
+        "mqtt:a/+/c, +/b/#, true",
+        "mqtt:a/#, +, true",
+        "mqtt:a/#, b/#, false",
         "mqtt:a/b, +/c, false",
         "mqtt:$app/~, #, false",
         "mqtt:tr~, trucks/+, true",
@@ -112,6 +126,16 @@ class AclRightsTest {
         given(Operation.READ, words);
 
         assertThat(rights("17").maySubscribe(new TopicFilter(filter))).isEqualTo(allowed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"!mqtt:a/#~", "!mqtt:a/+/~", "!mqtt:a#", "!mqtt:#/a", "mqtt:t{user}"})
+    void aNewAclThatCanMatchNothingIsRefused(String word) {
+        given(Operation.ALL, word);
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(acls.all().iterator().next()::checked)
+                .withMessageContaining("MQTT topic");
     }
 
     @Test

@@ -46,7 +46,7 @@ class PacketCheckTest {
         a TLS handshake                                       | 81 | 16 03 01
         [MQTT-3.1.2-1] [3.1.1: MQTT-3.1.2-1] another name     | 84 | 10 0d 0004 4d515458 04 02 003c 0001 61
         [MQTT-3.1.2-2] [3.1.1: MQTT-3.1.2-2] version 6        | 84 | 10 0d 0004 4d515454 06 02 003c 0001 61
-        MQTT 3.1                                              | 84 | 10 0f 0006 4d5149736470 03 02 003c 0001 61
+        MQTT 3.1 without a client id                          | 85 | 10 0e 0006 4d5149736470 03 02 003c 0000
         [MQTT-3.1.2-3] [3.1.1: MQTT-3.1.2-3] reserved flag    | 81 | 10 0d 0004 4d515454 04 03 003c 0001 61
         [MQTT-3.1.2-9] [3.1.1: MQTT-3.1.2-9] missing will     | 81 | 10 0d 0004 4d515454 04 06 003c 0001 61
         [MQTT-3.1.2-11] [3.1.1: MQTT-3.1.2-13] only will QoS  | 81 | 10 0d 0004 4d515454 04 0a 003c 0001 61

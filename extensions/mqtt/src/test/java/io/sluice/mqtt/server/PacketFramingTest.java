@@ -8,8 +8,9 @@ import io.netty.handler.codec.mqtt.MqttMessage;
 import io.netty.handler.codec.mqtt.MqttMessageBuilders;
 import io.sluice.mqtt.connection.PacketException;
 import java.util.Arrays;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PacketFramingTest {
     private static final byte[] LARGEST = Socket.largePublish(Socket.PACKET_BYTES_MAX);
@@ -25,12 +26,17 @@ class PacketFramingTest {
         assertThat(socket.limits.memoryUsed()).isZero();
     }
 
-    @Test
-    @DisplayName("[MQTT-3.2.2-15] a larger packet is refused at its header")
-    void aLargerPacketIsRefusedAtItsHeader() {
-        socket.send(Socket.CONNECT_3).send(Arrays.copyOf(Socket.largePublish(Socket.PACKET_BYTES_MAX + 1), 4));
+    @ParameterizedTest
+    @CsvSource({"1, 1400", "5, 1400", "7, 1400", "1000000, 1400", "1000000, 2000000"})
+    void aLargerMessageLosesItsEndButStaysAboveTheLimit(int excess, int pieceBytes) {
+        socket.send(Socket.CONNECT_3)
+                .send(Socket.largePublish(Socket.PACKET_BYTES_MAX + excess), pieceBytes)
+                .send(LARGEST);
 
-        assertThat(socket.failure().reasonCode()).isEqualTo(PacketException.TOO_LARGE);
+        assertThat(socket.payloads)
+                .extracting(payload -> payload.length + 7)
+                .containsExactly(Socket.PACKET_BYTES_MAX + Math.min(excess, 4), Socket.PACKET_BYTES_MAX);
+        assertThat(socket.limits.memoryUsed()).isZero();
     }
 
     @Test

@@ -33,6 +33,7 @@ final class Socket extends SimpleChannelInboundHandler<MqttMessage> {
     final List<byte[]> payloads = new ArrayList<>();
     final List<Throwable> failures = new ArrayList<>();
     final PacketLimits limits;
+    final List<String> refusals = new ArrayList<>();
     boolean webSocket;
 
     Socket() {
@@ -43,7 +44,9 @@ final class Socket extends SimpleChannelInboundHandler<MqttMessage> {
         this.limits = limits;
         channel.freezeTime();
         var pages = new WebSocketUpgrade.Pages(
-                new OriginRule(List.of("https://app.example"), List::of), host -> host.startsWith("localhost"));
+                new OriginRule(List.of("https://app.example"), List::of),
+                host -> host.startsWith("localhost"),
+                (client, reason) -> refusals.add(reason));
         FirstByte.addTo(channel, limits, pages, upgraded -> {
             webSocket = upgraded;
             return this;

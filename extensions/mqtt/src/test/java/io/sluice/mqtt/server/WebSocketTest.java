@@ -28,6 +28,7 @@ class WebSocketTest {
         GET /any/path HTTP/1.1\r
         Host: localhost:1883\r
         Origin: https://app.example\r
+        User-Agent: Mozilla/5.0\r
         Connection: keep-alive, Upgrade\r
         Upgrade: websocket\r
         Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r
@@ -49,7 +50,7 @@ class WebSocketTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-        [MQTT-6.0.0-3] [3.1.1: MQTT-6.0.0-3] no mqtt | ', mqtt'           | ''                 | 400
+        [MQTT-6.0.0-3] [3.1.1: MQTT-6.0.0-3] no mqtt | 'mqttv3.1, mqtt'   | chat               | 400
         no upgrade                                   | Upgrade: websocket | Accept: text/html  | 400
         an older version                             | Version: 13        | Version: 8         | 400
         not HTTP                                     | HTTP/1.1           | ''                 | 400
@@ -62,6 +63,24 @@ class WebSocketTest {
         assertThat(new String(socket.received(), US_ASCII)).as(name).startsWith("HTTP/1.1 " + status);
         assertThat(socket.channel.isOpen()).isFalse();
         assertThat(socket.webSocket).isFalse();
+        assertThat(socket.refusals).hasSize(1);
+    }
+
+    @Test
+    void aLibraryThatSendsAnOriginMayUseAnyHostName() {
+        String request = REQUEST.replace("User-Agent: Mozilla/5.0\r\n", "")
+                .replace("localhost", "broker.example")
+                .replace("app.example", "broker.example:1883");
+
+        assertThat(new Socket().send(request.getBytes(US_ASCII)).webSocket).isTrue();
+    }
+
+    @Test
+    void aClientOfVersion31GetsItsSubprotocol() {
+        Socket socket =
+                new Socket().send(REQUEST.replace("mqttv3.1, mqtt", "mqttv3.1").getBytes(US_ASCII));
+
+        assertThat(new String(socket.received(), US_ASCII)).contains("Sec-WebSocket-Protocol: mqttv3.1\r\n");
     }
 
     @ParameterizedTest

@@ -199,6 +199,11 @@ final class SimulatedNode implements Feed, Publisher, RequestRepeater.Transport 
     }
 
     @Override
+    public void keepRefused(Message message, Reason reason, Executor executor, Consumer<Reason> result) {
+        executor.execute(() -> result.accept(Reason.SUCCESS));
+    }
+
+    @Override
     public void publishOnce(
             Message message,
             String producer,
