@@ -27,6 +27,11 @@ test('partitions that may have lost records', () => {
   assert.deepEqual(found({ totals }), ['bad 1 partition may have lost records']);
 });
 
+test('a reader that holds expired records back', () => {
+  const totals = { troubled: [], holdups: [{ reader: 'the queue "billing"', topic: 'orders', records: 3 }] };
+  assert.deepEqual(found({ totals }), ['warn Retention waits for the queue "billing", which needs 3 expired records']);
+});
+
 test('a disk that is full', () => {
   const details = [{ node: 1, diskFull: true, disk: { free: 50, total: 1024 } }];
   assert.deepEqual(found({ details }), ['bad The disk of node 1 is full, and its replicas have stopped copying']);

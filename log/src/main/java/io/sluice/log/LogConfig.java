@@ -10,7 +10,7 @@ import io.sluice.log.batch.Compression;
  * @param segmentBytes {@code segment.bytes}
  * @param segmentMs {@code segment.ms}
  * @param indexIntervalBytes {@code index.interval.bytes}
- * @param retentionMs {@code retention.ms}; -1 is for ever
+ * @param retentionMs {@code retention.ms}; -1 is for ever. See {@link #RETENTION_UNSET}
  * @param retentionBytes {@code retention.bytes}; -1 is no limit
  * @param maxMessageBytes {@code max.message.bytes}: the largest batch
  * @param compact {@code cleanup.policy} contains {@code compact}
@@ -53,6 +53,14 @@ public record LogConfig(
 
     /** Stands for {@code min.insync.replicas} where nobody has set it. The number of replicas then decides. */
     public static final int MIN_INSYNC_UNSET = 0;
+
+    /** Stands for {@code retention.ms} where nobody has set it. The log then leaves the decision to its node, which knows the readers. */
+    public static final long RETENTION_UNSET = Long.MIN_VALUE;
+
+    /** {@code retention.ms} as users see it. */
+    public long nominalRetentionMs() {
+        return retentionMs == RETENTION_UNSET ? DEFAULTS.retentionMs : Math.max(-1, retentionMs);
+    }
 
     /** Whether records count only when they are on disk, as with {@code log.flush=always}. */
     public boolean forcesEveryWrite() {

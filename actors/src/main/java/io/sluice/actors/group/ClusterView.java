@@ -61,4 +61,9 @@ public interface ClusterView {
     default StreamsSettings streams(String groupId) {
         return StreamsSettings.DEFAULTS;
     }
+
+    /** Whether an offset stays although its time is over. It must not block. */
+    default boolean keepsOffset(GroupRequest.PartitionKey partition, long offset) {
+        return false;
+    }
 }

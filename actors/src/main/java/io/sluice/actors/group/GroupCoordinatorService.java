@@ -24,6 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -159,6 +161,16 @@ public final class GroupCoordinatorService implements LeaderService, GroupCoordi
                 marker.partition().partition(),
                 (shard, nowMs) -> shard.endTransaction(marker, reply),
                 notReady -> reply.accept(ErrorCode.NOT_LEADER_OR_FOLLOWER));
+    }
+
+    /** What the groups of one coordinator need of these partitions. It fails unless the coordinator is here and has loaded. */
+    public CompletionStage<List<Reading>> readings(int coordinator, Map<GroupRequest.PartitionKey, UUID> partitions) {
+        CompletableFuture<List<Reading>> readings = new CompletableFuture<>();
+        coordinators.ask(
+                coordinator,
+                (shard, nowMs) -> readings.complete(shard.groups().readings(partitions)),
+                error -> readings.completeExceptionally(new IllegalStateException(error.toString())));
+        return readings;
     }
 
     @Override

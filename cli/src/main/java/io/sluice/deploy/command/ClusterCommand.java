@@ -92,6 +92,7 @@ final class ClusterCommand {
                         + (controller == null ? "" : ", controller is " + controller.id()));
                 output.say("topics      " + topics.size() + " with " + plural(partitions, "partition"));
                 disks.lines().forEach(line -> output.say("damage      " + line));
+                disks.holdups().forEach(holdup -> output.say("retention   " + holdup.line()));
                 redundancy.lines().forEach(line -> output.say("redundancy  " + line));
                 warnings.forEach(warning -> output.say("security    " + warning));
                 if (sharing > 0) {

@@ -4,6 +4,7 @@ package io.sluice.deploy.command;
 import static io.sluice.deploy.command.TopicsCommand.ordered;
 
 import io.sluice.cluster.metadata.LossReport;
+import io.sluice.cluster.retention.Holdup;
 import io.sluice.cluster.scrub.ScrubReport;
 import io.sluice.cluster.scrub.ScrubService;
 import io.sluice.deploy.command.http.HttpAddress;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
@@ -38,7 +40,8 @@ record DiskTrouble(
         long ranges,
         List<String> lines,
         Map<Integer, List<ScrubReport.Range>> byNode,
-        LossReport losses) {
+        LossReport losses,
+        List<Holdup> holdups) {
     private static final int TIMEOUT_MS = 15_000;
     private static final int LINES_MAX = 10;
 
@@ -54,6 +57,7 @@ record DiskTrouble(
         List<Integer> silent = new ArrayList<>();
         Map<Integer, Long> counts = new TreeMap<>();
         LossReport losses = LossReport.NONE;
+        List<Holdup> holdups = new ArrayList<>();
         for (ConfigResource broker : brokers) {
             try {
                 Config facts = connection.await(configs.get(broker));
@@ -62,6 +66,8 @@ record DiskTrouble(
                 }
                 LossReport known = LostRecords.reportIn(facts);
                 losses = known.latest() > losses.latest() ? known : losses;
+                Optional.ofNullable(facts.get(Holdup.KEY))
+                        .ifPresent(entry -> Holdup.parse(entry.value()).forEach(holdups::add));
                 ConfigEntry count = facts.get(ScrubService.DAMAGED_RANGES);
                 if (count != null) {
                     counts.put(Integer.valueOf(broker.name()), Long.valueOf(count.value()));
@@ -95,7 +101,8 @@ record DiskTrouble(
                 counts.values().stream().mapToLong(Long::longValue).sum(),
                 lines,
                 byNode,
-                losses);
+                losses,
+                Holdup.sums(holdups.stream()));
     }
 
     boolean isEmpty() {
@@ -104,6 +111,16 @@ record DiskTrouble(
 
     /** For {@code --json}. */
     Map<String, Object> fields() {
-        return ordered("fullDisks", full, "damagedRanges", ranges, "damage", byNode, "damageWarnings", lines);
+        return ordered(
+                "fullDisks",
+                full,
+                "damagedRanges",
+                ranges,
+                "damage",
+                byNode,
+                "damageWarnings",
+                lines,
+                "retentionHoldups",
+                holdups);
     }
 }

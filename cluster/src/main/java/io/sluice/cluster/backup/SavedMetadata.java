@@ -119,7 +119,7 @@ public final class SavedMetadata {
         String notCompacting = config.delete() ? "delete" : "";
         return Map.of(
                 "cleanup.policy", config.compact() ? compacting : notCompacting,
-                "retention.ms", Long.toString(Math.max(-1, config.retentionMs())),
+                "retention.ms", Long.toString(config.nominalRetentionMs()),
                 "retention.bytes", Long.toString(config.retentionBytes()),
                 "delete.retention.ms", Long.toString(config.deleteRetentionMs()),
                 "min.compaction.lag.ms", Long.toString(config.minCompactionLagMs()));

@@ -354,6 +354,11 @@ public final class BrokerSettings {
         return intValue("offsets.commit.timeout.ms");
     }
 
+    /** Otherwise an offset also stays as long as its record. */
+    public boolean hasChosenOffsetsRetention() {
+        return values.containsKey("offsets.retention.minutes");
+    }
+
     public long offsetsRetentionMs() {
         return longValue("offsets.retention.minutes") * 60_000;
     }

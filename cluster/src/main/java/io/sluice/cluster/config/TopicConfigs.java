@@ -67,7 +67,7 @@ public final class TopicConfigs {
                     tiered ? Math.min(segmentBytes(), TIERED_SEGMENT_BYTES_MAX) : segmentBytes(),
                     key("segment.ms").longValue(),
                     key("index.interval.bytes").intValue(),
-                    key("retention.ms").longValue(),
+                    retentionMs(),
                     key("retention.bytes").longValue(),
                     key("max.message.bytes").intValue(),
                     policies.contains("compact") && !tiered,
@@ -87,6 +87,13 @@ public final class TopicConfigs {
                     key("flush.ms").longValue(),
                     minInsyncReplicas(),
                     TierConfig.NEVER);
+        }
+
+        private long retentionMs() {
+            ResolvedConfig config = key("retention.ms");
+            return config.source() == ConfigSource.DEFAULT
+                    ? LogConfig.RETENTION_UNSET
+                    : Math.max(-1, config.longValue());
         }
 
         int minInsyncReplicas() {

@@ -2,6 +2,7 @@
 package io.sluice.cluster.group;
 
 import io.sluice.actors.group.ClusterView;
+import io.sluice.actors.group.GroupRequest.PartitionKey;
 import io.sluice.actors.group.GroupType;
 import io.sluice.cluster.config.GroupConfig;
 import io.sluice.cluster.config.GroupConfigs;
@@ -10,7 +11,7 @@ import java.util.Collection;
 import java.util.Optional;
 
 /** A metadata image as the group coordinators see it. */
-public record ImageView(MetadataImage image, GroupConfigs configs) implements ClusterView {
+record ImageView(MetadataImage image, GroupConfigs configs, Optional<LogStarts> starts) implements ClusterView {
     /** Whether topics or partitions were added or removed. Changes of replicas and settings do not affect assignments. */
     public static boolean topicsDiffer(MetadataImage before, MetadataImage after) {
         return before.topics() != after.topics()
@@ -57,5 +58,13 @@ public record ImageView(MetadataImage image, GroupConfigs configs) implements Cl
         GroupConfig config = configs.of(image, groupId);
         return new StreamsSettings(
                 config.intValue("streams.initial.rebalance.delay.ms"), config.intValue(GroupConfigs.STANDBYS));
+    }
+
+    @Override
+    public boolean keepsOffset(PartitionKey partition, long offset) {
+        return starts.isPresent()
+                && image.topic(partition.topic())
+                        .filter(topic -> starts.get().has(topic.id(), partition, offset))
+                        .isPresent();
     }
 }

@@ -26,6 +26,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
 /** The parts of a node that serve consumer groups. */
@@ -36,13 +37,15 @@ public final class NodeGroups {
     public final GroupCoordinatorService coordinators;
     public final GroupAccess access;
 
-    public NodeGroups(ServiceContext node, Enroller enroller, ShareStates shareStates) {
+    public NodeGroups(ServiceContext node, Enroller enroller, ShareStates shareStates, Supplier<Backlogs> backlogs) {
         BrokerSettings settings = node.options().settings();
         CoordinatorLocator locator = node.locator(InternalTopic.CONSUMER_OFFSETS);
         GroupConfigs configs = new GroupConfigs(settings);
+        Optional<LogStarts> starts =
+                settings.hasChosenOffsetsRetention() ? Optional.empty() : Optional.of(new LogStarts(backlogs));
         GroupEnvironment environment = new GroupEnvironment(
                 epochSettings(settings),
-                () -> new ImageView(node.images().image(), configs),
+                () -> new ImageView(node.images().image(), configs, starts),
                 shareStates,
                 worker("sluice-group-assignor"),
                 worker("sluice-group-regex"));
@@ -56,6 +59,7 @@ public final class NodeGroups {
         node.images().onChange((before, after) -> {
             if (ImageView.topicsDiffer(before, after)) {
                 coordinators.topicsChanged();
+                starts.ifPresent(LogStarts::forget);
             }
         });
         this.access = new GroupRelay(

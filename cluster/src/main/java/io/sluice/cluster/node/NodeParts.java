@@ -200,8 +200,10 @@ final class NodeParts {
                 background);
         this.transactions = newTransactions();
         this.groups = new NodeGroups(
-                context, transactions.enroller, new DeferredShareStates(() -> services.find(ShareStates.class)
-                        .orElseThrow()));
+                context,
+                transactions.enroller,
+                new DeferredShareStates(() -> services.find(ShareStates.class).orElseThrow()),
+                () -> services.node().backlogs());
         this.logs = logs(settings);
         this.tier = new NodeTier(context, logs, key -> dynamic(settings, key));
         this.disk = diskGuard();

@@ -8,6 +8,8 @@ import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.partition.TopicPartition;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
+import io.sluice.cluster.retention.DefaultRetention;
+import io.sluice.cluster.retention.ReaderKind;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.ServiceContext;
 import io.sluice.cluster.service.TopicValidation;
@@ -20,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 /** What runs at the leaders of this node's internal partitions. It is complete before any partition starts. Thread-safe. */
 final class NodeServices implements LeaderService {
@@ -35,7 +38,7 @@ final class NodeServices implements LeaderService {
     }
 
     /** Opens them in the given order, so that a service can use the earlier ones. */
-    void open(List<Service> services, Node node, ServiceContext context) {
+    void open(List<Service> services, Node node, ServiceContext context, ReaderKind groups) {
         this.node = node;
         for (Service service : services) {
             Service.Instance instance = service.open(node, context);
@@ -43,6 +46,16 @@ final class NodeServices implements LeaderService {
             instances.add(instance);
             parts.addAll(instance.parts());
         }
+        Stream<ReaderKind> others =
+                parts.stream().filter(ReaderKind.class::isInstance).map(ReaderKind.class::cast);
+        var retention = new DefaultRetention(
+                node, context, Stream.concat(Stream.of(groups), others).toList());
+        instances.add(retention);
+        parts.add(retention);
+    }
+
+    Node node() {
+        return node;
     }
 
     List<Service.Instance> instances() {

@@ -19,6 +19,7 @@ import io.sluice.cluster.membership.ReplicaRouter;
 import io.sluice.cluster.membership.VoterSetup;
 import io.sluice.cluster.metadata.MetadataImage.Endpoint;
 import io.sluice.cluster.metadata.MetadataReplayer;
+import io.sluice.cluster.retention.GroupReaders;
 import io.sluice.cluster.security.FirstUsers;
 import io.sluice.cluster.security.port.ClusterPort;
 import io.sluice.cluster.security.port.NodePorts;
@@ -100,7 +101,8 @@ public final class NodeStart {
             NodeParts parts = new NodeParts(options, directory, system, ports);
             RunningNode node = new RunningNode(
                     parts, (opened, replicas, clients) -> new NodeStart(opened, voters).run(replicas, clients));
-            parts.services.open(options.services(), node, parts.context);
+            parts.services.open(
+                    options.services(), node, parts.context, new GroupReaders(node, parts.groups.coordinators));
             return node;
         } catch (StartupException refused) {
             undo(directory, system);

@@ -27,8 +27,9 @@ class TopicConfigsTest {
     void nothingSetGivesTheLogsDefaultsButForcesEveryWrite() {
         assertThat(effective(Map.of(), Map.of(), Map.of(), Map.of()))
                 .matches(LogConfig::forcesEveryWrite)
+                .matches(config -> config.retentionMs() == LogConfig.RETENTION_UNSET)
                 .usingRecursiveComparison()
-                .ignoringFields("flushMessages")
+                .ignoringFields("flushMessages", "retentionMs")
                 .isEqualTo(LogConfig.DEFAULTS);
     }
 

@@ -95,7 +95,7 @@ public final class MqttService implements Service.Instance {
 
     @Override
     public List<?> parts() {
-        return List.of(connections, relay);
+        return List.of(connections, relay, coordinators);
     }
 
     @Override

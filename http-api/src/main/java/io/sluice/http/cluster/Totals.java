@@ -10,6 +10,8 @@ import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.PossibleLoss;
+import io.sluice.cluster.retention.DefaultRetention;
+import io.sluice.cluster.retention.Holdup;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.route.Caller;
@@ -37,6 +39,7 @@ final class Totals {
     private final SortedSet<String> leaderlessTopics = new TreeSet<>();
     private final SortedSet<String> underReplicatedTopics = new TreeSet<>();
     private final List<Map<String, Object>> possibleLosses = new ArrayList<>();
+    private final List<Holdup> holdups = new ArrayList<>();
     private long topics;
     private long partitions;
     private long leaderless;
@@ -68,6 +71,10 @@ final class Totals {
         }
         if (!forwarded) {
             totals.addLosses(node.metadata(), caller);
+        }
+        if (all) {
+            node.findService(DefaultRetention.class).ifPresent(retention -> totals.holdups.addAll(retention.holdups()));
+            totals.holdups.removeIf(holdup -> !mayDescribe(caller, holdup.topic()));
         }
         totals.leaderlessTopics.removeIf(name -> !mayDescribe(caller, name));
         totals.underReplicatedTopics.removeIf(name -> !mayDescribe(caller, name));
@@ -147,6 +154,11 @@ final class Totals {
                             sizes.path("bytes").asLong(),
                             sizes.path("pendingBytes").asLong()));
         }
+        other.path("holdups")
+                .forEach(one -> holdups.add(new Holdup(
+                        one.path("reader").asText(),
+                        one.path("topic").asText(),
+                        one.path("records").asLong())));
         other.path("troubled").forEach(name -> underReplicatedTopics.add(name.asText()));
     }
 
@@ -176,6 +188,9 @@ final class Totals {
             description.put(
                     "possibleLossPartitions",
                     possibleLosses.stream().limit(TROUBLED_MAX).toList());
+        }
+        if (!holdups.isEmpty()) {
+            description.put("holdups", Holdup.sums(holdups.stream()));
         }
         return description;
     }

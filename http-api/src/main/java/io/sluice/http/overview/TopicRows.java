@@ -125,7 +125,7 @@ record TopicRows(Exchange exchange, MetadataImage image, TopicConfigs configs, L
         if (exchange.caller().may(Operation.DESCRIBE_CONFIGS, Resource.topic(topic.name()))) {
             LogConfig config = configs.effective(image, topic);
             entry.put("compact", config.compact());
-            entry.put("retentionMs", config.delete() ? config.retentionMs() : -1);
+            entry.put("retentionMs", config.delete() ? config.nominalRetentionMs() : -1);
             entry.put("retentionBytes", config.delete() ? config.retentionBytes() : -1);
         }
         entry.put("rates", history.trend(Figure.RATE, topic.id().toString()));

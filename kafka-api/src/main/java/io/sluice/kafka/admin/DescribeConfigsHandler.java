@@ -10,6 +10,8 @@ import io.sluice.cluster.metadata.LossReport;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.TopicNames;
+import io.sluice.cluster.retention.DefaultRetention;
+import io.sluice.cluster.retention.Holdup;
 import io.sluice.cluster.scrub.ScrubService;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.ConfigResourceType;
@@ -120,6 +122,8 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
                 result,
                 LossReport.KEY,
                 LossReport.text(node.metadata().possibleLosses()));
+        node.findService(DefaultRetention.class)
+                .ifPresent(retention -> addFact(resource, result, Holdup.KEY, Holdup.text(retention.holdups())));
         node.findService(ScrubService.class)
                 .map(ScrubService::damagedRanges)
                 .filter(ranges -> ranges > 0)

@@ -24,6 +24,7 @@ import io.sluice.actors.group.GroupResponse.ListedGroup;
 import io.sluice.actors.group.GroupResponse.Outcome;
 import io.sluice.actors.group.GroupResponse.Synced;
 import io.sluice.actors.group.GroupSettings;
+import io.sluice.actors.group.Reading;
 import io.sluice.actors.group.core.epoch.EpochContext;
 import io.sluice.actors.group.core.epoch.EpochGroups;
 import io.sluice.actors.group.record.GroupEvent;
@@ -33,6 +34,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -79,7 +81,7 @@ public final class GroupShard implements Shard<GroupEvent> {
         heartbeats = new HeartbeatHandler(rebalance);
         leaves = new LeaveHandler(rebalance, sessions);
         commits = new CommitHandler(context, rebalance);
-        removals = new OffsetRemovals(context);
+        removals = new OffsetRemovals(context, environment.cluster());
         replay = new Replay(groups, sessions, this::newGroup);
         epochGroups = new EpochGroups(
                 new EpochContext(
@@ -297,6 +299,11 @@ public final class GroupShard implements Shard<GroupEvent> {
         }
         groups.clear();
         epochGroups.dispose(error);
+    }
+
+    /** @param partitions with the ids of their topics */
+    public List<Reading> readings(Map<GroupRequest.PartitionKey, UUID> partitions) {
+        return Readings.of(groups.values(), partitions);
     }
 
     private void expireOffsets(long nowMs) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.group.core;
 
+import io.sluice.actors.group.ClusterView;
 import io.sluice.actors.group.GroupRequest.DeleteOffsets;
 import io.sluice.actors.group.GroupRequest.PartitionKey;
 import io.sluice.actors.group.GroupResponse.Committed;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,9 +24,11 @@ import org.slf4j.LoggerFactory;
 final class OffsetRemovals {
     private static final Logger log = LoggerFactory.getLogger(OffsetRemovals.class);
     private final ShardContext context;
+    private final Supplier<ClusterView> cluster;
 
-    OffsetRemovals(ShardContext context) {
+    OffsetRemovals(ShardContext context, Supplier<ClusterView> cluster) {
         this.context = context;
+        this.cluster = cluster;
     }
 
     /** OffsetDelete. Consumers whose subscriptions can't be read may be subscribed to anything. */
@@ -89,11 +93,17 @@ final class OffsetRemovals {
                 group,
                 partition -> !subscribed.contains(partition.topic())
                         && !group.offsets.isPending(partition)
-                        && expiryMs(group, group.offsets.committed().get(partition)) <= nowMs);
+                        && isExpired(group, partition, nowMs));
         if (expired > 0) {
             context.metrics().expiredOffsets().add(expired);
             log.info("Offsets expired group={} offsets={}", group.id, expired);
         }
+    }
+
+    private boolean isExpired(Group group, PartitionKey partition, long nowMs) {
+        CommittedOffset offset = group.offsets.committed().get(partition);
+        return expiryMs(group, offset) <= nowMs
+                && (offset.expireTimeMs() != -1 || !cluster.get().keepsOffset(partition, offset.offset()));
     }
 
     /**
@@ -114,7 +124,7 @@ final class OffsetRemovals {
     }
 
     /** What the members consume; null if that can't be known. */
-    private static Set<String> subscribedTopics(Group group) {
+    static Set<String> subscribedTopics(Group group) {
         if (group.epochGroup() != null) {
             return group.epochGroup().subscribedTopics();
         }

@@ -45,6 +45,7 @@ record Preset(Map<String, String> settings, String passwordSetting, List<String>
                 };
         preset.settings.put("exactly.once.support", "required");
         // With these the worker creates topics, also if the broker does not. -1 is the broker's default.
+        preset.settings.put("topic.creation.default.retention.ms", "-1"); // A row that does not change has one record.
         preset.settings.put("topic.creation.default.partitions", "-1");
         preset.settings.put("topic.creation.default.replication.factor", "-1");
         preset.settings.put("topic.creation.default.max.message.bytes", CHANGE_BYTES_MAX);

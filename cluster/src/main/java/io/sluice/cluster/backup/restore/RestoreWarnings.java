@@ -58,6 +58,7 @@ record RestoreWarnings(RestorePlan plan, ClusterImage image, ServiceContext node
                                 + RestorePlan.KEEP_RECORDS + "=true"));
         long ageMinutes = TimeUnit.MILLISECONDS.toMinutes(ageMs);
         if (image.topic(GroupCoordinators.TOPIC).isPresent()
+                && node.options().settings().hasChosenOffsetsRetention()
                 && node.options().settings().intValue("offsets.retention.minutes") <= ageMinutes) {
             lines.add("the backup is " + ageMinutes
                     + " minutes old, so the offsets of groups without members will expire."

@@ -59,6 +59,7 @@ export function presets(plugin, name) {
     'topic.creation.default.max.message.bytes': String(16 << 20),
     'topic.creation.default.partitions': '-1',
     'topic.creation.default.replication.factor': '-1',
+    'topic.creation.default.retention.ms': '-1',
   };
   // Debezium's default appears as base64 in JSON
   const debezium = {

@@ -22,7 +22,7 @@ const some = (links, all, total = links.length) => [...links.slice(0, NAMED_MAX)
 
 /** Each member is the answer of a route, and is missing if the user may not see it. The worst come first. @param {Record<string, any>} facts @returns {Finding[]} */
 export function findings(facts) {
-  const all = [nodes, partitions, losses, damage, stores, disks, connectors, copies, queries, transactions, groups]
+  const all = [nodes, partitions, losses, holdups, damage, stores, disks, connectors, copies, queries, transactions, groups]
     .flatMap((check) => check(facts)).filter(Boolean);
   return [...all.filter(({ level }) => level === 'bad'), ...all.filter(({ level }) => level !== 'bad')];
 }
@@ -56,6 +56,14 @@ function losses({ totals }) {
     link(`${topic}-${partition}`, `#/topics/${encodeURIComponent(topic)}/partitions`));
   return [finding('bad', `${plural(totals.possibleLoss, 'partition')} may have lost records`,
     'Check what they should contain, then run sluice cluster accept-loss.', links.slice(0, NAMED_MAX))];
+}
+
+/** @param {Record<string, any>} facts */
+function holdups({ totals }) {
+  return (totals?.holdups ?? []).slice(0, NAMED_MAX).map((/** @type {any} */ { reader, topic, records }) =>
+    finding('warn', `Retention waits for ${reader}, which needs ${plural(records, 'expired record')}`,
+      'The topic grows meanwhile. Let the reader catch up, remove it, or set retention.ms of the topic.',
+      [link(topic, `#/topics/${encodeURIComponent(topic)}`)]));
 }
 
 /** @param {Record<string, any>} facts */

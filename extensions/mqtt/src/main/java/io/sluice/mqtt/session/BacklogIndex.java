@@ -4,6 +4,7 @@ package io.sluice.mqtt.session;
 import io.sluice.actors.coordinator.Outbox;
 import io.sluice.cluster.metadata.ByteReader;
 import io.sluice.cluster.metadata.ByteWriter;
+import io.sluice.cluster.retention.Need;
 import io.sluice.mqtt.feed.MessageLog;
 import io.sluice.mqtt.feed.PartitionId;
 import io.sluice.mqtt.feed.StoredMessage;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Follows the routed partitions, and notes for each session of a shard where its messages are, whether it is connected or
@@ -61,6 +63,11 @@ final class BacklogIndex {
         checkpoint = ByteReader.readAll(stored, StateFields::readPositions);
         positions.clear();
         positions.putAll(checkpoint);
+    }
+
+    Stream<Need> unread() {
+        return positions.entrySet().stream()
+                .map(each -> new Need(each.getKey().key(), each.getValue(), "the index of MQTT sessions"));
     }
 
     void loaded(StoredSession session) {

@@ -9,11 +9,14 @@ import io.sluice.actors.coordinator.Coordinators;
 import io.sluice.actors.coordinator.ShardHost;
 import io.sluice.actors.partition.LeaderService;
 import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metrics.Meters;
 import io.sluice.cluster.relay.CoordinatorLocator;
+import io.sluice.cluster.retention.Need;
+import io.sluice.cluster.retention.ReaderKind;
 import io.sluice.cluster.security.UserText;
 import io.sluice.cluster.service.ServiceContext;
 import io.sluice.mqtt.MqttMetrics;
@@ -25,8 +28,12 @@ import io.sluice.mqtt.message.Reason;
 import io.sluice.mqtt.publish.Publisher;
 import io.sluice.mqtt.route.AclRights;
 import io.sluice.mqtt.route.NodeRoutes;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -34,7 +41,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs a {@link SessionShard} for each partition of {@code __mqtt_sessions} that this node leads. Thread-safe. */
-public final class SessionCoordinators implements LeaderService {
+public final class SessionCoordinators implements LeaderService, ReaderKind {
     public static final InternalTopic TOPIC = new InternalTopic(
             "__mqtt_sessions",
             "sluice.mqtt.sessions.topic.",
@@ -108,6 +115,21 @@ public final class SessionCoordinators implements LeaderService {
                 partitionOf(request, partitions),
                 (shard, nowMs) -> shard.handle(request, reply, nowMs),
                 error -> reply.accept(SessionResponse.Failed.PUT_OFF));
+    }
+
+    @Override
+    public InternalTopic topic() {
+        return TOPIC;
+    }
+
+    @Override
+    public CompletionStage<List<Need>> needs(int coordinator, Set<ReplicaKey> partitions) {
+        CompletableFuture<List<Need>> needs = new CompletableFuture<>();
+        coordinators.ask(
+                coordinator,
+                (shard, nowMs) -> needs.complete(shard.needs(partitions)),
+                error -> needs.completeExceptionally(new IllegalStateException(error.toString())));
+        return needs;
     }
 
     private final class HostPorts implements ShardPorts {

@@ -5,9 +5,11 @@ import io.sluice.actors.coordinator.Deadlines;
 import io.sluice.actors.coordinator.Effects;
 import io.sluice.actors.coordinator.Outbox;
 import io.sluice.actors.coordinator.Shard;
+import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.cluster.metadata.ByteReader;
 import io.sluice.cluster.metadata.ByteWriter;
 import io.sluice.cluster.metadata.MetadataFormatException;
+import io.sluice.cluster.retention.Need;
 import io.sluice.cluster.security.Principal;
 import io.sluice.cluster.security.UserText;
 import io.sluice.log.ErrorCode;
@@ -24,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,6 +73,14 @@ public final class SessionShard implements Shard<SessionEvent> {
         this.sessionsMax = sessionsMax;
         this.index = new BacklogIndex(ports, outbox, this::store);
         this.wills = new WillQueue(ports, this::onWillPublished);
+    }
+
+    /** The first messages that sessions wait for. Those that the index has not read yet may be theirs too. */
+    List<Need> needs(Set<ReplicaKey> partitions) {
+        Stream<Need> unread = sessions.isEmpty() ? Stream.empty() : index.unread();
+        Stream<Need> all = Stream.concat(unread, sessions.values().stream().flatMap(StoredSession::needs));
+        return List.copyOf(Need.lowest(all.filter(need -> partitions.contains(need.partition())))
+                .values());
     }
 
     @Override

@@ -2,11 +2,14 @@
 package io.sluice.mqtt.session;
 
 import io.sluice.actors.coordinator.Deadlines;
+import io.sluice.cluster.retention.Need;
+import io.sluice.cluster.security.UserText;
 import io.sluice.mqtt.feed.PartitionId;
 import io.sluice.mqtt.state.OffsetRanges;
 import io.sluice.mqtt.state.SessionState;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** A session in its coordinator's memory. */
 final class StoredSession {
@@ -57,6 +60,20 @@ final class StoredSession {
     /** Zero needs no clock, which may be behind that of the previous coordinator. */
     boolean isOfflineFor(long seconds, long nowMs) {
         return owner == null && (seconds == 0 || nowMs >= sinceMs + seconds * 1000);
+    }
+
+    Stream<Need> needs() {
+        Stream<Need> waiting = backlog.entrySet().stream()
+                .filter(each -> !each.getValue().isEmpty())
+                .map(each -> need(each.getKey(), each.getValue().first()));
+        Stream<Need> sent = state.inFlight().stream()
+                .filter(each -> !each.released() && each.retainedTopic() == null)
+                .map(each -> need(each.partition(), each.offset()));
+        return Stream.concat(waiting, sent);
+    }
+
+    private Need need(PartitionId partition, long offset) {
+        return new Need(partition.key(), offset, "the MQTT session " + UserText.quoted(clientId));
     }
 
     ClientSummary summary() {

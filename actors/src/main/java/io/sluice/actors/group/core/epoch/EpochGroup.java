@@ -136,6 +136,10 @@ public final class EpochGroup {
         return target.epoch();
     }
 
+    public boolean hasDeliveryState(UUID topicId, int partition) {
+        return shareTopics.initialized().contains(topicId, partition);
+    }
+
     ShareTopics shareTopics() {
         return shareTopics;
     }
