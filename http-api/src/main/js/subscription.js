@@ -196,6 +196,9 @@ export class Subscription {
     if (type === 'records') this.#onRecords(frame);
     else if (type === 'progress') {
       if (this.#running) this.#put({ positions: frame.positions });
+    } else if (type === 'gap' && frame.reason === 'deleted' && !this.#options.onGap && !this.#snapshots) {
+      this.#end(new SluiceError('RECORDS_DELETED', `offsets ${frame.from} to ${frame.to - 1} of ${topic}-${partition}`
+        + ' were deleted before they were read; pass onGap to go on without them'));
     } else if (type === 'gap') {
       const { from, to, reason } = frame;
       this.#put({

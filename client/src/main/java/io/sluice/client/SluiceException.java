@@ -31,6 +31,9 @@ public final class SluiceException extends RuntimeException {
     /** A live query can't be continued without missing rows. Start it again. */
     public static final String RUN_GONE = "RUN_GONE";
 
+    /** Records were deleted before they were read, and the listener has no {@link SubscriptionListener#onGap}. */
+    public static final String RECORDS_DELETED = "RECORDS_DELETED";
+
     /** The function of {@link SluiceClient.Builder#grant} has failed. */
     public static final String NO_GRANT = "NO_GRANT";
 

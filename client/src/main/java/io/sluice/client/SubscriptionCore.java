@@ -322,8 +322,9 @@ final class SubscriptionCore implements PublisherCore {
             snapshots.onSubscribed(at.topicIds());
         }
         out.listener().onSubscribed(positions());
-        gaps.forEach(out.listener()::onGap);
-        advance();
+        if (gaps.stream().allMatch(this::tell)) {
+            advance();
+        }
     }
 
     private void onCaughtUp(Positions at) {
@@ -421,8 +422,26 @@ final class SubscriptionCore implements PublisherCore {
     }
 
     private void onGap(Gap gap) {
-        positions.merge(new TopicPartition(gap.topic(), gap.partition()), gap.toOffset(), Math::max);
-        out.listener().onGap(gap);
+        if (tell(gap)) {
+            positions.merge(new TopicPartition(gap.topic(), gap.partition()), gap.toOffset(), Math::max);
+        }
+    }
+
+    /** Returns false if the gap has ended the subscription. */
+    private boolean tell(Gap gap) {
+        try {
+            out.listener().onGap(gap);
+        } catch (UnhandledGapException unhandled) {
+            if (snapshots == null) {
+                fail(
+                        SluiceException.RECORDS_DELETED,
+                        "offsets " + gap.fromOffset() + " to " + (gap.toOffset() - 1) + " of " + gap.topic() + "-"
+                                + gap.partition()
+                                + " were deleted before they were read; override SubscriptionListener.onGap to go on without them");
+                return false;
+            }
+        }
+        return true;
     }
 
     private void onBye(ServerFrame.Bye bye) {

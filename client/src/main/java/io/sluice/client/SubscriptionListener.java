@@ -2,7 +2,7 @@
 package io.sluice.client;
 
 /**
- * Is told what happens to a subscription besides its records; every method does nothing unless it is overridden. Calls come in order with the subscriber's
+ * Is told what happens to a subscription besides its records; every method but {@link #onGap} does nothing unless it is overridden. Calls come in order with the subscriber's
  * {@code onNext}, never at the same time, and must not block.
  */
 public interface SubscriptionListener {
@@ -21,8 +21,15 @@ public interface SubscriptionListener {
      */
     default void onCaughtUp(Positions positions) {}
 
-    /** Offsets are left out. */
-    default void onGap(Gap gap) {}
+    /**
+     * Offsets are left out. Unless this is overridden, deleted records end the subscription with {@link
+     * SluiceException#RECORDS_DELETED}.
+     */
+    default void onGap(Gap gap) {
+        if (gap.reason() == Gap.Reason.DELETED) {
+            throw new UnhandledGapException();
+        }
+    }
 
     /** The connection was lost, or could not be made; the next try comes after this many milliseconds. */
     default void onDisconnected(String reason, long retryInMs) {}

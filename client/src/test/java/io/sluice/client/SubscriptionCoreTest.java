@@ -75,7 +75,7 @@ class SubscriptionCoreTest {
         }
     };
 
-    private final SubscriptionListener listener = new SubscriptionListener() {
+    private SubscriptionListener listener = new SubscriptionListener() {
         @Override
         public void onSubscribed(Positions positions) {
             done.add("subscribed " + positions);
@@ -316,6 +316,29 @@ class SubscriptionCoreTest {
         core.onFrame(new ServerFrame.Progress("s", Positions.parse("t:0=9")));
         assertThat(done).containsExactly("gap 0-7 DELETED", "progress t:0=9");
         assertThat(core.positions()).hasToString("t:0=9");
+    }
+
+    @Test
+    void deletedRecordsEndASubscriptionWhoseListenerIgnoresGaps() {
+        listener = SubscriptionListener.NONE;
+        core.onFrame(new ServerFrame.GapNotice("s", new Gap("t", 0, 0, 3, Gap.Reason.DROPPED)));
+
+        core.onFrame(new ServerFrame.GapNotice("s", new Gap("t", 0, 3, 7, Gap.Reason.DELETED)));
+
+        assertThat(failure).hasMessageStartingWith("RECORDS_DELETED: offsets 3 to 6 of t-0");
+        assertThat(((SluiceException) failure).positions()).hasToString("t:0=3");
+    }
+
+    @Test
+    void soDoRecordsThatWereDeletedDuringAReconnect() {
+        listener = SubscriptionListener.NONE;
+        core.onLost("cut");
+        core.onRetryDue();
+        core.onOpened();
+
+        core.onFrame(subscribed("t:0=5"));
+
+        assertThat(failure).hasMessageStartingWith("RECORDS_DELETED: offsets 0 to 4 of t-0");
     }
 
     /** The group waits for its members, which may take long. */

@@ -84,6 +84,7 @@ export interface SubscribeOptions {
   conflate?: boolean;
   /** The loop has processed all records that existed when it subscribed. Called once for each connection. */
   onCaughtUp?: (positions: Positions) => void;
+  /** Without it, records that were deleted before they were read end the loop with `RECORDS_DELETED`. */
   onGap?: (gap: Gap) => void;
   /** It runs, again after each lost connection; or the group has given it these partitions in place of those that it had. In order with the records. */
   onSubscribed?: (positions: Positions) => void;
