@@ -7,6 +7,9 @@ import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.group.GroupLags;
 import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.cluster.security.acl.Access;
+import io.sluice.cluster.security.acl.Operation;
+import io.sluice.cluster.security.acl.Resource;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.ServiceContext;
 import io.sluice.log.LogConfig;
@@ -68,9 +71,13 @@ public final class DefaultRetention implements Service.Instance {
         scheduler.every(Duration.ofMillis(node.settings().logRetentionCheckIntervalMs()), this::check);
     }
 
-    /** The largest ones in the partitions that this node leads, as of the last check. */
-    public List<Holdup> holdups() {
-        return holdups.stream().limit(SHOWN_MAX).toList();
+    /** The largest ones in the partitions that this node leads, as of the last check, if a client may know their names. */
+    public List<Holdup> holdups(Access access) {
+        return holdups.stream()
+                .filter(holdup -> access.allows(Operation.DESCRIBE, Resource.CLUSTER)
+                        && access.allows(Operation.DESCRIBE, Resource.topic(holdup.topic())))
+                .limit(SHOWN_MAX)
+                .toList();
     }
 
     private void check() {

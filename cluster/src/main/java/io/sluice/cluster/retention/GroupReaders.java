@@ -5,13 +5,13 @@ import io.sluice.actors.group.GroupCoordinatorService;
 import io.sluice.actors.group.GroupRequest.PartitionKey;
 import io.sluice.actors.group.Reading;
 import io.sluice.actors.replication.ReplicaKey;
+import io.sluice.actors.share.ShareAccess;
 import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.group.GroupLags;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.security.UserText;
-import io.sluice.cluster.share.ShareGroups;
 import io.sluice.log.ErrorCode;
 import java.util.HashMap;
 import java.util.List;
@@ -54,8 +54,7 @@ public record GroupReaders(Node node, GroupCoordinatorService coordinators) impl
             return CompletableFuture.completedFuture(new Need(key, reading.offset(), "the group " + name));
         }
         var describe = new ShareRequest.Describe(new ShareKey(reading.group(), topicId, key.partition()));
-        return node.service(ShareGroups.class)
-                .access()
+        return node.service(ShareAccess.class)
                 .ask(describe, NeedRelay.TIMEOUT_MS)
                 .thenApply(queue -> {
                     if (queue.error() != ErrorCode.NONE) {

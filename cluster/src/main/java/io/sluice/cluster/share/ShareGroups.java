@@ -156,6 +156,11 @@ public final class ShareGroups implements Service.Instance, ShareStates, QueueSe
     }
 
     @Override
+    public List<?> parts() {
+        return List.of(this, access);
+    }
+
+    @Override
     public Optional<Behavior<Void>> at(PartitionHandle leader) {
         return coordinators.at(leader);
     }

@@ -72,10 +72,8 @@ final class Totals {
         if (!forwarded) {
             totals.addLosses(node.metadata(), caller);
         }
-        if (all) {
-            node.findService(DefaultRetention.class).ifPresent(retention -> totals.holdups.addAll(retention.holdups()));
-            totals.holdups.removeIf(holdup -> !mayDescribe(caller, holdup.topic()));
-        }
+        node.findService(DefaultRetention.class)
+                .ifPresent(retention -> totals.holdups.addAll(retention.holdups(caller.access())));
         totals.leaderlessTopics.removeIf(name -> !mayDescribe(caller, name));
         totals.underReplicatedTopics.removeIf(name -> !mayDescribe(caller, name));
         return totals;

@@ -20,6 +20,7 @@ import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -62,6 +63,7 @@ class TotalsTest {
                 new Class<?>[] {Node.class},
                 (self, method, with) -> switch (method.getName()) {
                     case "metadata" -> stub(MetadataImage.class, Map.of("topics", topics, "possibleLosses", List.of()));
+                    case "findService" -> Optional.empty();
                     case "liveBrokers" -> Set.of(1, 2);
                     case "leadership" -> new Leadership(inSync.get(with[0]).get(0), 0);
                     case "leader" -> inSync.get(with[0]).get(0) == id ? handle : null;

@@ -13,6 +13,7 @@ import io.sluice.cluster.metadata.TopicNames;
 import io.sluice.cluster.retention.DefaultRetention;
 import io.sluice.cluster.retention.Holdup;
 import io.sluice.cluster.scrub.ScrubService;
+import io.sluice.cluster.security.acl.Access;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.ConfigResourceType;
 import io.sluice.kafka.api.HandlerServices;
@@ -58,17 +59,18 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
             RequestContext context, DescribeConfigsRequestData request) {
         DescribeConfigsResponseData response = new DescribeConfigsResponseData();
         for (DescribeConfigsResource resource : request.resources()) {
-            response.results().add(describe(resource, request));
+            response.results().add(describe(resource, request, context.access()));
         }
         return CompletableFuture.completedFuture(response);
     }
 
-    private DescribeConfigsResult describe(DescribeConfigsResource resource, DescribeConfigsRequestData request) {
+    private DescribeConfigsResult describe(
+            DescribeConfigsResource resource, DescribeConfigsRequestData request, Access access) {
         MetadataImage image = node.metadata();
         String name = resource.resourceName();
         return switch (resource.resourceType()) {
             case ConfigResourceType.TOPIC -> topic(image, resource, request);
-            case ConfigResourceType.BROKER -> broker(image, resource, request);
+            case ConfigResourceType.BROKER -> broker(image, resource, request, access);
             case ConfigResourceType.GROUP ->
                 name.isEmpty()
                         ? refused(resource, ErrorCode.INVALID_REQUEST, "A group's name must not be empty")
@@ -103,17 +105,18 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
     }
 
     private DescribeConfigsResult broker(
-            MetadataImage image, DescribeConfigsResource resource, DescribeConfigsRequestData request) {
+            MetadataImage image, DescribeConfigsResource resource, DescribeConfigsRequestData request, Access access) {
         String name = resource.resourceName();
         if (name.isEmpty()) {
             return told(resource, request, resolver.brokerDefaults(image));
         }
         return name.equals(Integer.toString(node.id()))
-                ? withFacts(resource, told(resource, request, resolver.broker(image)))
+                ? withFacts(resource, told(resource, request, resolver.broker(image)), access)
                 : refused(resource, ErrorCode.INVALID_REQUEST, wrongBroker(name));
     }
 
-    private DescribeConfigsResult withFacts(DescribeConfigsResource resource, DescribeConfigsResult result) {
+    private DescribeConfigsResult withFacts(
+            DescribeConfigsResource resource, DescribeConfigsResult result, Access access) {
         addFact(resource, result, EXPOSURE, node.exposure().message());
         node.httpAddress().ifPresent(address -> addFact(resource, result, HTTP_URL, url(address)));
         addFact(resource, result, DISK_FULL, node.hasFullDisk(node.id()) ? "true" : "");
@@ -123,7 +126,7 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
                 LossReport.KEY,
                 LossReport.text(node.metadata().possibleLosses()));
         node.findService(DefaultRetention.class)
-                .ifPresent(retention -> addFact(resource, result, Holdup.KEY, Holdup.text(retention.holdups())));
+                .ifPresent(retention -> addFact(resource, result, Holdup.KEY, Holdup.text(retention.holdups(access))));
         node.findService(ScrubService.class)
                 .map(ScrubService::damagedRanges)
                 .filter(ranges -> ranges > 0)

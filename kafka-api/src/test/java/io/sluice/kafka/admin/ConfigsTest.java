@@ -131,7 +131,7 @@ class ConfigsTest {
         assertThat(retention.documentation())
                 .isEqualTo(
                         version >= 3
-                                ? "How long records are kept at least; -1 keeps them forever."
+                                ? "How long records are kept at least; -1 keeps them forever. Unless it is set, it counts from their arrival and waits for readers."
                                 : version >= 3 ? null : "");
     }
 

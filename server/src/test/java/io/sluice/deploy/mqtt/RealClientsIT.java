@@ -24,7 +24,6 @@ import io.sluice.testing.mqtt.RawMqtt;
 import io.sluice.testing.mqtt.Subscribe;
 import io.sluice.testing.mqtt.Version;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -142,7 +141,7 @@ class RealClientsIT {
             topic chat/# both 1
             """.formatted(far, HOST, HOST, port));
         start(folder.resolve("mosquitto"), List.of("/usr/sbin/mosquitto", "-c", settings.toString()));
-        var address = new InetSocketAddress(HOST, Integer.parseInt(far));
+        var address = SampleMqtt.address(HOST + ":" + far);
         try (RawMqtt device =
                 await().ignoreExceptions().until(() -> RawMqtt.open(address, Version.V5), opened -> true)) {
             device.connect(Connect.client("far")).subscribe("chat/#", 1 | Subscribe.RETAIN_AS_PUBLISHED);

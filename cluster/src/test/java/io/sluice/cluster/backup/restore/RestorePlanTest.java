@@ -89,7 +89,7 @@ class RestorePlanTest {
         lost.run(new ControllerRequest.CreateInternalTopic(InternalTopic.CONSUMER_OFFSETS.topic()));
         backUp("one", null);
 
-        String warnings = restore(Map.of());
+        String warnings = restore(Map.of("offsets.retention.minutes", "10080"));
 
         assertThat(restored.topic("orders").configs())
                 .isEqualTo(Map.of("cleanup.policy", "delete", "retention.ms", "864000000"));

@@ -9,12 +9,18 @@ import io.sluice.cluster.config.SecuritySettings;
 import io.sluice.cluster.node.Calendar;
 import io.sluice.cluster.retention.DefaultRetention;
 import io.sluice.cluster.retention.Holdup;
+import io.sluice.cluster.security.Session;
+import io.sluice.cluster.security.acl.Access;
+import io.sluice.cluster.security.acl.AclIndex;
+import io.sluice.cluster.security.acl.Authorizer;
 import io.sluice.kafka.testing.Cluster;
 import io.sluice.testing.NodeSettings;
 import io.sluice.testing.mqtt.Connect;
 import io.sluice.testing.mqtt.RawMqtt;
 import io.sluice.testing.mqtt.Version;
+import java.net.InetAddress;
 import java.nio.file.Path;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,11 +47,17 @@ class SessionRetentionIT {
 
             // Then
             DefaultRetention retention = cluster.member(1).node().service(DefaultRetention.class);
-            await().untilAsserted(() -> assertThat(retention.holdups())
+            var security = cluster.member(1).node().security();
+            Session session = Session.anonymous(InetAddress.getLoopbackAddress(), "PLAINTEXT");
+            Access access = security.access(session);
+            await().untilAsserted(() -> assertThat(retention.holdups(access))
                     .containsExactly(new Holdup("the MQTT session \"truck\"", "mqtt", 1)));
+            var withoutRights = new Authorizer(true, Set.of(), false, () -> AclIndex.EMPTY);
+            assertThat(retention.holdups(new Access(session, withoutRights, security.audit())))
+                    .isEmpty();
             try (RawMqtt truck = connect(cluster, client("truck").persistent())) {
                 assertThat(truck.receive().text()).isEqualTo("return");
-                await().until(() -> retention.holdups().isEmpty());
+                await().until(() -> retention.holdups(access).isEmpty());
             }
         }
     }
