@@ -14,8 +14,8 @@ final class FilterBudget {
     private static final int ALLOWANCE = 100;
 
     private static final long NODE_BYTES_MAX = 128 << 20;
-    /** The heap of a subscription, and of each node that it may add to the tree of filters. */
-    private static final int PART_BYTES = 200;
+    /** About the heap of a subscription, and of each level that it may add to the trees of its node and its session. */
+    private static final int PART_BYTES = 400;
     /** A saved session has 192 KiB, and needs the rest for its positions and its messages in flight. */
     private static final int SAVED_BYTES_MAX = 128 << 10;
 

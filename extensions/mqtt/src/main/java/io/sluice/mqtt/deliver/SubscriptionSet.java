@@ -4,6 +4,7 @@ package io.sluice.mqtt.deliver;
 import io.sluice.mqtt.feed.MessageLog;
 import io.sluice.mqtt.feed.PartitionId;
 import io.sluice.mqtt.feed.StoredMessage;
+import io.sluice.mqtt.message.FilterTree;
 import io.sluice.mqtt.message.Message;
 import io.sluice.mqtt.state.Subscription;
 import java.util.ArrayList;
@@ -23,13 +24,39 @@ public final class SubscriptionSet {
     /** Retained messages from the given positions on are not sent as such, because they are still to come. */
     record DueRetained(String name, Map<PartitionId, Long> before) {}
 
+    /** Up to so many filters, trying each is quick, and saves a device the memory of a tree. */
+    private static final int WITHOUT_TREE_MAX = 100;
+
     private final String clientId;
     private final Map<String, Subscription> byName = new LinkedHashMap<>(2);
+    /** The names of the subscriptions by their filters. Null while there have been few. */
+    private FilterTree<String> tree;
+
     private Queue<DueRetained> due = LazyQueue.empty();
 
     SubscriptionSet(String clientId, List<Subscription> stored) {
         this.clientId = clientId;
-        stored.forEach(each -> byName.put(each.name(), each));
+        stored.forEach(this::add);
+    }
+
+    private void add(Subscription subscription) {
+        byName.put(subscription.name(), subscription);
+        if (tree != null) {
+            tree.add(subscription.filter(), subscription.name());
+        } else if (byName.size() > WITHOUT_TREE_MAX) {
+            tree = new FilterTree<>();
+            byName.forEach((name, each) -> tree.add(each.filter(), name));
+        }
+    }
+
+    /** At least the subscriptions that match a topic. */
+    private Collection<Subscription> candidates(String topic) {
+        if (tree == null) {
+            return byName.values();
+        }
+        List<Subscription> found = new ArrayList<>();
+        tree.match(topic, name -> found.add(byName.get(name)));
+        return found;
     }
 
     /** Null if there is none. */
@@ -44,7 +71,7 @@ public final class SubscriptionSet {
     /** @param positions where the offers for its filter begin */
     void put(Subscription subscription, Map<PartitionId, Long> positions) {
         String name = subscription.name();
-        byName.put(name, subscription);
+        add(subscription);
         due.removeIf(each -> each.name().equals(name));
         if (subscription.retainedAfter() != null) {
             due = LazyQueue.with(due, new DueRetained(name, positions));
@@ -52,7 +79,10 @@ public final class SubscriptionSet {
     }
 
     void remove(String name) {
-        byName.remove(name);
+        Subscription removed = byName.remove(name);
+        if (removed != null && tree != null) {
+            tree.remove(removed.filter(), name);
+        }
         due.removeIf(each -> each.name().equals(name));
     }
 
@@ -66,7 +96,7 @@ public final class SubscriptionSet {
         int qos = -1;
         boolean retain = retained;
         List<Integer> identifiers = List.of();
-        for (Subscription each : byName.values()) {
+        for (Subscription each : candidates(message.topic())) {
             if (!each.isShared()
                     && each.filter().matches(message.topic())
                     && !(each.noLocal() && clientId.equals(message.clientId()))

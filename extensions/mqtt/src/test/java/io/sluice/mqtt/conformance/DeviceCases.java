@@ -92,7 +92,13 @@ abstract class DeviceCases extends ConformanceCases {
         List<Integer> codes = subscribe(assistant, 10_000);
 
         assertThat(codes).containsOnly(1);
-        assertThat(assistant.publish(entity(9_999), "on", 1).receive().text()).isEqualTo("on");
+        assistant.subscribe(topic + "/light/#", 1).unsubscribe(entity(7));
+        for (String name : List.of(entity(0), entity(7), entity(9_999), topic + "/light/hall")) {
+            assistant.publish(name, "on", 1);
+        }
+        assertThat(delivered(assistant))
+                .extracting(Packet::topic)
+                .containsExactly(entity(0), entity(9_999), topic + "/light/hall");
     }
 
     @Test
