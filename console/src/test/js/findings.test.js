@@ -27,6 +27,13 @@ test('partitions that may have lost records', () => {
   assert.deepEqual(found({ totals }), ['bad 1 partition may have lost records']);
 });
 
+test('what the nodes have to say', () => {
+  const notices = [{ severe: false, topic: 'orders', text: 'a group has missed records', advice: '' },
+    { severe: true, topic: '', text: 'scheduled backups fail', advice: '' }];
+  assert.deepEqual(found({ totals: { troubled: [], notices } }),
+    ['bad Scheduled backups fail', 'warn A group has missed records']);
+});
+
 test('a reader that holds expired records back', () => {
   const totals = { troubled: [], holdups: [{ reader: 'the queue "billing"', topic: 'orders', records: 3 }] };
   assert.deepEqual(found({ totals }), ['warn Retention waits for the queue "billing", which needs 3 expired records']);

@@ -5,6 +5,9 @@ import { Link } from './link.js';
 import { withTopics } from './topics.js';
 /** @import { Nodes, QueueOptions } from '../resources/io/sluice/http/web/sluice.js' */
 
+// A job that still waits in the client goes back this share of its lock before the lock expires.
+const RETURN_AHEAD = 0.1;
+
 /**
  * The records of a work queue, as an async iterable:
  * `for await (const job of queue(url, { group, topic })) await job.accept()`. Each record goes to one worker of the
@@ -105,11 +108,30 @@ class Queue {
   }
 
   #hold(delivery) {
-    this.#held.set(delivery, setTimeout(() => {
-      this.#held.delete(delivery);
-      this.#ready = this.#ready.filter((other) => other !== delivery);
-      this.#advance();
-    }, delivery.lock));
+    const after = (share, action) => this.#held.set(delivery, setTimeout(action, delivery.lock * share));
+    after(1 - RETURN_AHEAD, () => {
+      if (this.#ready.includes(delivery)) {
+        this.#ready = this.#ready.filter((other) => other !== delivery);
+        this.#ack(delivery, 'unused');
+      } else {
+        after(RETURN_AHEAD, () => {
+          this.#held.delete(delivery);
+          this.#advance();
+        });
+      }
+    });
+  }
+
+  /** Tells the node which jobs the program has got, because only these count as attempts. */
+  #leave() {
+    if (this.#running) {
+      const ready = new Set(this.#ready);
+      for (const { topic, partition, offset } of [...this.#held.keys()].filter((job) => !ready.has(job))) {
+        this.#link.send({ type: 'ack', id: 's', topic, partition, abandon: [[offset, offset]] });
+      }
+      this.#link.send({ type: 'unsubscribe', id: 's', rest_unused: true });
+    }
+    this.#link.close();
   }
 
   #ack(delivery, outcome, delay) {
@@ -169,7 +191,7 @@ class Queue {
     const room = this.#window - Math.max(this.#held.size, this.#ready.length);
     const records = Math.min(room, this.#left - this.#ready.length) - this.#credit;
     if (this.#over || (!this.#left && !this.#held.size)) {
-      if (!this.#answers.length) this.#link.close();
+      if (!this.#answers.length) this.#leave();
     } else if (this.#running && records > 0) {
       this.#credit += records;
       this.#link.send({ type: 'credit', id: 's', records });

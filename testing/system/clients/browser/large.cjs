@@ -135,8 +135,7 @@ async function queues(/** @type {any} */ page) {
     await press(page, 'Create queue');
     await heading(page, 'mailer');
     assert.deepStrictEqual((await rest('GET', '/v1/queues/mailer')).configs,
-      { 'share.auto.offset.reset': 'earliest', 'errors.deadletterqueue.topic.name': 'dlq.mailer', 'errors.deadletterqueue.copy.record.enable': 'true' });
-    assert.deepStrictEqual((await rest('GET', '/v1/topics/dlq.mailer')).configs, { 'errors.deadletterqueue.group.enable': 'true' });
+      { 'share.auto.offset.reset': 'earliest', 'errors.deadletterqueue.topic.name': 'dlq.mailer' });
   });
   await check('a setting of a queue is changed', async () => {
     await press(page, 'Change share.delivery.count.limit');

@@ -10,7 +10,7 @@ function addresses({ topic, group, queue }) {
     map: '#/map', neighbours: `#/map/topic/${topic}`, topics: '#/topics', internal: '#/topics?internal=true&search=__', ...Object.fromEntries(tabs),
     groups: '#/groups', group: `#/groups/${encodeURIComponent(group)}`, queue: `#/queues/${encodeURIComponent(queue)}`, schemas: '#/schemas', connectors: '#/connectors', sql: '#/sql',
     users: '#/access/users', acls: '#/access/acls', quotas: '#/access/quotas', denials: '#/access/denials', transactions: '#/transactions', node: '#/nodes/1',
-    mqtt: '#/mqtt', cluster: '#/',
+    mqtt: '#/mqtt', backups: '#/backups', cluster: '#/',
   };
 }
 

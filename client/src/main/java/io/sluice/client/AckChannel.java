@@ -4,7 +4,10 @@ package io.sluice.client;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -21,7 +24,10 @@ final class AckChannel {
     private final Consumer<ClientFrame> out;
     private final Queue<CompletableFuture<Void>> unanswered = new ArrayDeque<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
-    private long unsettled;
+    /** The deliveries that the program has got and not settled, each with the time at which its lock began; the oldest first. */
+    private final Map<Delivery, Long> unsettled = new LinkedHashMap<>();
+
+    private boolean working;
     private boolean closing;
 
     /** How long a closing channel waits for unsettled deliveries. */
@@ -39,17 +45,32 @@ final class AckChannel {
         for (Record record : frame.records().records()) {
             deliveries.add(new Delivery(record, frame.counts().get(deliveries.size()), frame.lock(), this));
         }
-        unsettled += deliveries.size();
         return deliveries;
     }
 
-    synchronized CompletableFuture<Void> send(ClientFrame.Ack ack, boolean settles) {
+    /** The connection is a worker of a queue. */
+    synchronized void begin() {
+        working = true;
+    }
+
+    synchronized void handedOut(Delivery delivery) {
+        long now = System.nanoTime();
+        Iterator<Long> oldest = unsettled.values().iterator();
+        while (oldest.hasNext() && now - oldest.next() > delivery.lock().toNanos()) {
+            oldest.remove();
+        }
+        unsettled.put(delivery, now);
+    }
+
+    synchronized CompletableFuture<Void> send(Delivery delivery, ClientFrame.Ack ack, boolean settles) {
         if (closed.isDone()) {
             return CompletableFuture.failedFuture(lost());
         }
         CompletableFuture<Void> answer = new CompletableFuture<>();
         unanswered.add(answer);
-        unsettled -= settles ? 1 : 0;
+        if (unsettled.remove(delivery) != null && !settles) {
+            handedOut(delivery);
+        }
         out.accept(ack);
         return answer;
     }
@@ -73,13 +94,22 @@ final class AckChannel {
     synchronized void close() {
         closing = true;
         LiveStream.stop(deadline);
-        boolean lingers = unsettled > 0 && !linger.isZero();
+        boolean lingers = !unsettled.isEmpty() && !linger.isZero();
         if (closed.isDone() || (unanswered.isEmpty() && !lingers)) {
-            abort();
+            leave();
         } else {
             Duration wait = lingers ? linger : settings.connectTimeout();
-            deadline = settings.timer().schedule(this::abort, wait.toMillis(), TimeUnit.MILLISECONDS);
+            deadline = settings.timer().schedule(this::leave, wait.toMillis(), TimeUnit.MILLISECONDS);
         }
+    }
+
+    /** Tells the node which records the program has got, because only these count as attempts. */
+    private synchronized void leave() {
+        if (working && !closed.isDone()) {
+            List.copyOf(unsettled.keySet()).forEach(delivery -> out.accept(delivery.frame("abandon", null)));
+            out.accept(new ClientFrame.Leave(SubscriptionCore.ID));
+        }
+        abort();
     }
 
     synchronized void abort() {

@@ -21,6 +21,9 @@ sealed interface ClientFrame {
     record Ack(String id, String topic, int partition, long offset, String outcome, Long delayMs)
             implements ClientFrame {}
 
+    /** Ends a worker. No program has got the records that it has not acknowledged. */
+    record Leave(String id) implements ClientFrame {}
+
     /** Extends the session of the socket. */
     record Authenticate(String ticket) implements ClientFrame {}
 

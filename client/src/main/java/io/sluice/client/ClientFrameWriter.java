@@ -53,6 +53,14 @@ final class ClientFrameWriter {
             if (ack.delayMs() != null) {
                 out.text("delay").number(ack.delayMs());
             }
+        } else if (frame instanceof ClientFrame.Leave leave) {
+            out.map(3)
+                    .text("type")
+                    .text("unsubscribe")
+                    .text("id")
+                    .text(leave.id())
+                    .text("rest_unused")
+                    .bool(true);
         } else if (frame instanceof ClientFrame.Authenticate authenticate) {
             out.map(2).text("type").text("authenticate").text("ticket").text(authenticate.ticket());
         } else {

@@ -3,7 +3,6 @@ package io.sluice.client;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * A record of a queue that is locked for this subscriber. Settle it with {@link #accept}, {@link #release} or {@link #reject} before the lock expires; otherwise it is delivered again.
@@ -19,7 +18,6 @@ public final class Delivery {
     private final int count;
     private final Duration lock;
     private final AckChannel channel;
-    private final AtomicBoolean settled = new AtomicBoolean();
 
     Delivery(Record record, int count, Duration lock, AckChannel channel) {
         this.record = record;
@@ -47,7 +45,7 @@ public final class Delivery {
         return settle("accept", null);
     }
 
-    /** Returns the record to the queue for another attempt, after the backoff of the group if it has one. */
+    /** Returns the record to the queue for another attempt, after the backoff of the group. */
     public CompletableFuture<Void> release() {
         return settle("release", null);
     }
@@ -66,21 +64,21 @@ public final class Delivery {
         return settle("release", delay.toMillis());
     }
 
-    /** The record cannot be processed. It goes to the group's dead-letter topic, if there is one. */
+    /** The record cannot be processed. It goes to the group's dead-letter topic. */
     public CompletableFuture<Void> reject() {
         return settle("reject", null);
     }
 
     /** Restarts the lock. */
     public CompletableFuture<Void> renew() {
-        return channel.send(frame("renew", null), false);
+        return channel.send(this, frame("renew", null), false);
     }
 
     private CompletableFuture<Void> settle(String outcome, Long delayMs) {
-        return channel.send(frame(outcome, delayMs), settled.compareAndSet(false, true));
+        return channel.send(this, frame(outcome, delayMs), true);
     }
 
-    private ClientFrame.Ack frame(String outcome, Long delayMs) {
+    ClientFrame.Ack frame(String outcome, Long delayMs) {
         return new ClientFrame.Ack(
                 SubscriptionCore.ID, record.topic(), record.partition(), record.offset(), outcome, delayMs);
     }

@@ -69,6 +69,7 @@ public final class DeliveryPublisher implements Flow.Publisher<Delivery>, org.re
         @Override
         public void onNext(Record record) {
             Delivery delivery = subscription.nextDelivery();
+            delivery.channel().handedOut(delivery);
             if (++delivered == limit) {
                 delivery.channel().linger(delivery.lock());
                 onLinger.accept(delivery.channel());

@@ -339,6 +339,9 @@ final class SocketLink implements WebSocket.Listener {
 
     /** From any thread, after it was opened. */
     void send(ClientFrame frame) {
+        if (frame instanceof ClientFrame.Begin begin && begin.queue()) {
+            acks.begin();
+        }
         ByteBuffer bytes = ByteBuffer.wrap(ClientFrameWriter.write(frame));
         lostIfFailed(inTurn(() -> socket.sendBinary(bytes, true)));
     }

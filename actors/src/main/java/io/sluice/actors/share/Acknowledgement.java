@@ -17,7 +17,7 @@ public record Acknowledgement(long first, long last, Type type, long delayMs) {
         this(first, last, type, GROUP_BACKOFF);
     }
 
-    /** The decisions, with their codes in Kafka's protocol. */
+    /** The decisions. Up to {@link #RENEW} they have their codes in Kafka's protocol, which lacks the others. */
     public enum Type {
         /** There is no record at the offset. */
         GAP(0),
@@ -26,7 +26,11 @@ public record Acknowledgement(long first, long last, Type type, long delayMs) {
         RELEASE(2),
         REJECT(3),
         /** The lock starts again. */
-        RENEW(4);
+        RENEW(4),
+        /** No program has got the record, so the delivery does not count. */
+        UNUSED(5),
+        /** The program ends while it has the record, as if the lock had expired. */
+        ABANDON(6);
 
         private static final List<Type> BY_CODE = List.of(values());
 

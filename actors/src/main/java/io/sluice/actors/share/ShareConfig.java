@@ -6,8 +6,8 @@ import io.sluice.log.LogView;
 /**
  * The settings of one share group. They may change at any time.
  *
- * @param offsetReset {@code earliest}, {@code latest} or {@code by_duration:} with an ISO 8601 duration
- * @param deadLetterTopic empty if there is none
+ * @param offsetReset {@link #CREATION}, {@code earliest}, {@code latest} or {@code by_duration:} with an ISO 8601 duration
+ * @param keepsDeadLetters false only at a version of the feature that has none
  */
 public record ShareConfig(
         int lockMs,
@@ -16,12 +16,10 @@ public record ShareConfig(
         boolean renewal,
         boolean readCommitted,
         String offsetReset,
-        String deadLetterTopic,
+        boolean keepsDeadLetters,
         boolean copyDeadLetters,
         Backoff backoff) {
-    public boolean hasDeadLetterTopic() {
-        return !deadLetterTopic.isEmpty();
-    }
+    public static final String CREATION = "creation";
 
     public LogView.Bound bound() {
         return readCommitted ? LogView.Bound.LAST_STABLE_OFFSET : LogView.Bound.HIGH_WATERMARK;

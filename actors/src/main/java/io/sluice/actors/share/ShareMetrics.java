@@ -13,6 +13,7 @@ public final class ShareMetrics {
     public final LongAdder expired = new LongAdder();
     public final LongAdder exhausted = new LongAdder();
     public final LongAdder deadLetters = new LongAdder();
+    public final LongAdder redriven = new LongAdder();
     public final LongAdder deadLetterRetries = new LongAdder();
     public final LongAdder writeRetries = new LongAdder();
     public final LongAdder refusedPartitions = new LongAdder();

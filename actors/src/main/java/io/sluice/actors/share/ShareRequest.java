@@ -24,17 +24,18 @@ public sealed interface ShareRequest<R extends ShareResponse> {
      * @param maxRecords never exceeded
      * @param maxBytes of the stored batches; exceeded only by a single batch
      * @param lockMs {@link #GROUP_LOCK}, or a duration that is adjusted to the bounds of the broker
+     * @param takesSuspects see {@link Suspect}
      */
-    record Acquire(ShareKey key, UUID owner, int maxRecords, int maxBytes, int lockMs)
+    record Acquire(ShareKey key, UUID owner, int maxRecords, int maxBytes, int lockMs, boolean takesSuspects)
             implements ShareRequest<ShareResponse.Acquired> {
         /** Locks nothing, but starts the share partition. That fixes its start offset if it has none. */
         public static Acquire nothing(ShareKey key) {
-            return new Acquire(key, new UUID(0, 0), 0, 0, GROUP_LOCK);
+            return new Acquire(key, new UUID(0, 0), 0, 0, GROUP_LOCK, false);
         }
 
         @Override
         public ShareResponse.Acquired failed(ErrorCode error, String message) {
-            return new ShareResponse.Acquired(error, message, 0, List.of());
+            return new ShareResponse.Acquired(error, message, 0, List.of(), Suspect.NONE);
         }
     }
 
@@ -69,8 +70,25 @@ public sealed interface ShareRequest<R extends ShareResponse> {
         }
     }
 
-    /** Returns everything that the owner holds. These deliveries count, because a record may be why it has ended. */
-    record Release(ShareKey key, UUID owner) implements Plain {}
+    /**
+     * Returns everything that the owner holds.
+     *
+     * @param unused whether no program has got these records. Otherwise they count, because one may be why it has ended
+     */
+    record Release(ShareKey key, UUID owner, boolean unused) implements Plain {}
+
+    /**
+     * Makes the record of a dead letter available to its group again, once. Is answered when that is committed.
+     *
+     * @param redrives how often the record had been sent back before it became this dead letter
+     */
+    record Redrive(ShareKey key, long offset, int redrives, boolean validateOnly)
+            implements ShareRequest<ShareResponse.Redriven> {
+        @Override
+        public ShareResponse.Redriven failed(ErrorCode error, String message) {
+            return new ShareResponse.Redriven(error, message, false);
+        }
+    }
 
     /** Returns records that were locked for the owner but never sent to it. These deliveries do not count. */
     record Undo(ShareKey key, UUID owner, List<AcquiredRange> ranges) implements Plain {}

@@ -29,7 +29,11 @@ public sealed interface ShareResponse {
     }
 
     /** @param ranges ascending; empty if nothing is available */
-    record Acquired(ErrorCode error, String message, int lockMs, List<AcquiredRange> ranges) implements ShareResponse {}
+    record Acquired(ErrorCode error, String message, int lockMs, List<AcquiredRange> ranges, Suspect suspect)
+            implements ShareResponse {}
+
+    /** @param duplicate an earlier request has sent the record back */
+    record Redriven(ErrorCode error, String message, boolean duplicate) implements ShareResponse {}
 
     /**
      * @param startOffset all records below it are finished; -1 if the group has not read the partition yet

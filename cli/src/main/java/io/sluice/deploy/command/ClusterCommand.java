@@ -41,7 +41,7 @@ final class ClusterCommand {
 
     @Command(
             description =
-                    "Show whether the cluster is healthy, and which partitions and nodes are in trouble. Exit code 1 if a partition has no leader, is under-replicated, is damaged or may have lost records, or a disk is full.")
+                    "Show whether the cluster is healthy, and which partitions and nodes are in trouble. Exit code 1 if a partition has no leader, is under-replicated, is damaged or may have lost records, a disk is full, or backups fail.")
     int status(@Mixin Connection connection, @Mixin HttpAddress http, @Mixin Output output) throws Exception {
         try (Admin admin = connection.admin()) {
             var cluster = admin.describeCluster();
@@ -93,6 +93,9 @@ final class ClusterCommand {
                 output.say("topics      " + topics.size() + " with " + plural(partitions, "partition"));
                 disks.lines().forEach(line -> output.say("damage      " + line));
                 disks.holdups().forEach(holdup -> output.say("retention   " + holdup.line()));
+                disks.notices().stream()
+                        .filter(notice -> !notice.severe())
+                        .forEach(notice -> output.say("retention   " + notice.text()));
                 redundancy.lines().forEach(line -> output.say("redundancy  " + line));
                 warnings.forEach(warning -> output.say("security    " + warning));
                 if (sharing > 0) {

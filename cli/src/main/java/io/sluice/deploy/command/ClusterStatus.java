@@ -4,6 +4,7 @@ package io.sluice.deploy.command;
 import static io.sluice.deploy.command.TopicsCommand.ordered;
 import static io.sluice.deploy.command.TopicsCommand.plural;
 
+import io.sluice.cluster.notice.Notice;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -77,6 +78,7 @@ record ClusterStatus(
         }
         disks.full().forEach(node -> lines.add("the disk of node " + node + " is full; its replicas take no records"));
         disks.silent().forEach(node -> lines.add("node " + node + " does not answer"));
+        disks.notices().stream().filter(Notice::severe).forEach(notice -> lines.add(notice.text()));
         if (!underReplicated.isEmpty()) {
             lines.add(plural(underReplicated.size(), "under-replicated partition") + ": " + some(underReplicated));
         }

@@ -4,15 +4,18 @@ package io.sluice.deploy.command;
 import static io.sluice.deploy.command.TopicsCommand.ordered;
 
 import io.sluice.cluster.metadata.LossReport;
+import io.sluice.cluster.notice.Notice;
 import io.sluice.cluster.retention.Holdup;
 import io.sluice.cluster.scrub.ScrubReport;
 import io.sluice.cluster.scrub.ScrubService;
 import io.sluice.deploy.command.http.HttpAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
@@ -41,7 +44,8 @@ record DiskTrouble(
         List<String> lines,
         Map<Integer, List<ScrubReport.Range>> byNode,
         LossReport losses,
-        List<Holdup> holdups) {
+        List<Holdup> holdups,
+        List<Notice> notices) {
     private static final int TIMEOUT_MS = 15_000;
     private static final int LINES_MAX = 10;
 
@@ -58,6 +62,7 @@ record DiskTrouble(
         Map<Integer, Long> counts = new TreeMap<>();
         LossReport losses = LossReport.NONE;
         List<Holdup> holdups = new ArrayList<>();
+        Set<Notice> notices = new LinkedHashSet<>();
         for (ConfigResource broker : brokers) {
             try {
                 Config facts = connection.await(configs.get(broker));
@@ -68,6 +73,8 @@ record DiskTrouble(
                 losses = known.latest() > losses.latest() ? known : losses;
                 Optional.ofNullable(facts.get(Holdup.KEY))
                         .ifPresent(entry -> Holdup.parse(entry.value()).forEach(holdups::add));
+                Optional.ofNullable(facts.get(Notice.KEY))
+                        .ifPresent(entry -> Notice.parse(entry.value()).forEach(notices::add));
                 ConfigEntry count = facts.get(ScrubService.DAMAGED_RANGES);
                 if (count != null) {
                     counts.put(Integer.valueOf(broker.name()), Long.valueOf(count.value()));
@@ -102,11 +109,15 @@ record DiskTrouble(
                 lines,
                 byNode,
                 losses,
-                Holdup.sums(holdups.stream()));
+                Holdup.sums(holdups.stream()),
+                List.copyOf(notices));
     }
 
     boolean isEmpty() {
-        return ranges == 0 && full.isEmpty() && silent.isEmpty();
+        return ranges == 0
+                && full.isEmpty()
+                && silent.isEmpty()
+                && notices.stream().noneMatch(Notice::severe);
     }
 
     /** For {@code --json}. */
@@ -121,6 +132,8 @@ record DiskTrouble(
                 "damageWarnings",
                 lines,
                 "retentionHoldups",
-                holdups);
+                holdups,
+                "notices",
+                notices);
     }
 }

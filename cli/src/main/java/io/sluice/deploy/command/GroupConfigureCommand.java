@@ -8,14 +8,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.errors.ApiException;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code sluice groups configure GROUP [KEY=VALUE...]}. */
 @Command(
@@ -23,20 +19,13 @@ import picocli.CommandLine.Spec;
         description = "Show or change the settings of a group or a queue. It need not exist yet.",
         footer = {
             "",
-            "Prepare a queue that starts at the oldest record and keeps dead letters:",
-            "  sluice topics create dlq.billing -c errors.deadletterqueue.group.enable=true",
-            "  sluice groups configure billing share.auto.offset.reset=earliest \\",
-            "    errors.deadletterqueue.topic.name=dlq.billing",
+            "Create a queue that starts at the oldest record:",
+            "  sluice groups configure billing share.auto.offset.reset=earliest",
             "",
             "Give each task of a streams group a standby:",
             "  sluice groups configure wordcount streams.num.standby.replicas=1"
         })
 final class GroupConfigureCommand implements Callable<Integer> {
-    private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
-    private static final String TAKES_DEAD_LETTERS = "errors.deadletterqueue.group.enable";
-
-    @Spec
-    private CommandSpec spec;
 
     @Mixin
     private Connection connection;
@@ -72,31 +61,7 @@ final class GroupConfigureCommand implements Callable<Integer> {
             if (shown.isEmpty()) {
                 output.say(group + " has only default settings; --all-configs shows them");
             }
-            String deadLetters = own.getOrDefault(DEAD_LETTER_TOPIC, "").strip();
-            if (!deadLetters.isEmpty()) {
-                checkDeadLetterTopic(admin, deadLetters);
-            }
         }
         return 0;
-    }
-
-    /** Otherwise only the broker's log would tell, when the first record is rejected. */
-    private void checkDeadLetterTopic(Admin admin, String topic) throws Exception {
-        String setting = TAKES_DEAD_LETTERS + "=true";
-        try {
-            Map<String, String> configs =
-                    Configs.ofTopic(connection, admin, topic).describe(false);
-            if (!Boolean.parseBoolean(configs.get(TAKES_DEAD_LETTERS))) {
-                warn(topic + " takes no dead letters yet: sluice topics configure " + topic + " " + setting);
-            }
-        } catch (UnknownTopicOrPartitionException missing) {
-            warn(topic + " does not exist yet: sluice topics create " + topic + " -c " + setting);
-        } catch (ApiException unknown) {
-            warn(topic + " could not be checked: " + Failures.line(unknown));
-        }
-    }
-
-    private void warn(String problem) {
-        spec.commandLine().getErr().println("sluice: the topic " + problem);
     }
 }

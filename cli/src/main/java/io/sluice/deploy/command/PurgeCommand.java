@@ -61,7 +61,8 @@ final class PurgeCommand implements Callable<Integer> {
             ends.entrySet().removeIf(end -> end.getValue() <= starts.get(end.getKey()));
             long records = new PartitionOffsets(starts, ends).records();
             if (records > 0) {
-                confirmation.ask("delete " + plural(records, "record") + " of " + topic);
+                confirmation.ask("delete " + plural(records, "record") + " of " + topic
+                        + Dependents.of(connection, admin, List.of(topic)).getOrDefault(topic, ""));
                 delete(admin, ends);
             }
             output.say("deleted " + plural(records, "record") + " of " + topic);

@@ -175,6 +175,8 @@ public final class TopicsCommand {
         List<Map<String, Object>> json = new ArrayList<>();
         int exitCode = 0;
         try (Admin admin = connection.admin()) {
+            Dependents.of(connection, admin, names)
+                    .forEach((name, readers) -> output.warn("deleting " + name + readers));
             var results = admin.deleteTopics(names).topicNameValues();
             for (String name : names) {
                 boolean deleted = false;

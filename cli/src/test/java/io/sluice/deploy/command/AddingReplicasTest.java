@@ -33,7 +33,7 @@ class AddingReplicasTest {
         ClusterStatus status = ClusterStatus.of(
                 List.of(),
                 List.of(adding.removeFrom(topic)),
-                new DiskTrouble(List.of(), List.of(), 0, List.of(), Map.of(), LossReport.NONE, List.of()));
+                new DiskTrouble(List.of(), List.of(), 0, List.of(), Map.of(), LossReport.NONE, List.of(), List.of()));
 
         // Then
         assertThat(status.underReplicated()).containsExactly("orders-1");

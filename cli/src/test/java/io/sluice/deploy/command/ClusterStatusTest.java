@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class ClusterStatusTest {
     private static final DiskTrouble GOOD_DISKS =
-            new DiskTrouble(List.of(), List.of(), 0, List.of(), Map.of(), LossReport.NONE, List.of());
+            new DiskTrouble(List.of(), List.of(), 0, List.of(), Map.of(), LossReport.NONE, List.of(), List.of());
     private static final Node ONE = new Node(1, "h", 1);
     private static final Node TWO = new Node(2, "h", 2);
 
@@ -25,14 +25,16 @@ class ClusterStatusTest {
 
     @Test
     void aNodeThatDoesNotAnswerIsNotTakenForHealthy() {
-        var disks = new DiskTrouble(List.of(), List.of(3), 0, List.of(), Map.of(), LossReport.NONE, List.of());
+        var disks =
+                new DiskTrouble(List.of(), List.of(3), 0, List.of(), Map.of(), LossReport.NONE, List.of(), List.of());
 
         assertThat(ClusterStatus.of(List.of(), List.of(), disks).lines()).containsExactly("node 3 does not answer");
     }
 
     @Test
     void aFullDiskIsTroubleAlthoughItsReplicasCountAsInSync() {
-        var disks = new DiskTrouble(List.of(3), List.of(), 0, List.of(), Map.of(), LossReport.NONE, List.of());
+        var disks =
+                new DiskTrouble(List.of(3), List.of(), 0, List.of(), Map.of(), LossReport.NONE, List.of(), List.of());
 
         ClusterStatus status = ClusterStatus.of(List.of(), List.of(), disks);
 

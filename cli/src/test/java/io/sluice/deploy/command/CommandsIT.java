@@ -399,11 +399,9 @@ class CommandsIT {
 
         assertThat(sluice("groups", "configure", topic, start + "=earliest", letters + "=dlq.a"))
                 .isEqualTo(letters + " = dlq.a\n" + start + " = earliest\n");
-        assertThat(err.toString()).contains("dlq.a does not exist yet: sluice topics create dlq.a -c ");
-        sluice("topics", "create", "dlq.a");
-        assertThat(sluice("groups", "configure", topic)).isEqualTo(letters + " = dlq.a\n" + start + " = earliest\n");
-        assertThat(err.toString()).contains("dlq.a takes no dead letters yet");
-        sluice("topics", "configure", "dlq.a", "errors.deadletterqueue.group.enable=true");
+        assertThat(failing("groups", "configure", topic, letters + "=failed"))
+                .contains("must begin with dlq.")
+                .hasLineCount(1);
 
         assertThat(failing("groups", "configure", topic, start + "=soon"))
                 .contains(start)

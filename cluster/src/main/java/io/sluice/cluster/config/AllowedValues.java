@@ -2,7 +2,6 @@
 package io.sluice.cluster.config;
 
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -175,12 +174,12 @@ sealed interface AllowedValues {
                     return false;
                 }
             }
-            return new ArrayList<>(List.of("earliest", "latest")).contains(value);
+            return List.of("creation", "earliest", "latest").contains(value);
         }
 
         @Override
         public String inWords() {
-            return "earliest, latest or by_duration:PnDTnHnMn.nS";
+            return "creation, earliest, latest or by_duration:PnDTnHnMn.nS";
         }
     }
 }

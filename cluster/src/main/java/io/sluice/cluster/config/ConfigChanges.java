@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.config;
 
+import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.Controller.ConfigOp;
 import io.sluice.cluster.metadata.Controller.Operation;
 import io.sluice.cluster.metadata.DefaultReplicas;
@@ -31,13 +32,21 @@ public final class ConfigChanges {
 
     private final int brokers;
     private final int defaultReplicas;
+    private final MetadataImage image;
 
     /** Knows only what the broker was started with; see {@link #in}. */
     public ConfigChanges(BrokerSettings settings) {
-        this(settings, List.of(new ConfigLayer(ConfigSource.STATIC_BROKER, settings.values())), 1, 1);
+        this(
+                settings,
+                List.of(new ConfigLayer(ConfigSource.STATIC_BROKER, settings.values())),
+                1,
+                1,
+                ClusterImage.EMPTY);
     }
 
-    private ConfigChanges(BrokerSettings settings, List<ConfigLayer> broker, int brokers, int defaultReplicas) {
+    private ConfigChanges(
+            BrokerSettings settings, List<ConfigLayer> broker, int brokers, int defaultReplicas, MetadataImage image) {
+        this.image = image;
         this.settings = settings;
         this.broker = broker;
 
@@ -51,7 +60,8 @@ public final class ConfigChanges {
                 settings,
                 new ConfigResolver(settings).brokerLayers(image),
                 image.brokers().size(),
-                DefaultReplicas.count(image));
+                DefaultReplicas.count(image),
+                image);
     }
 
     /**
@@ -111,7 +121,7 @@ public final class ConfigChanges {
         List<ConfigLayer> defaults = broker.stream()
                 .filter(layer -> layer.source() != ConfigSource.DYNAMIC_BROKER)
                 .toList();
-        return new ConfigChanges(settings, defaults, brokers, defaultReplicas)
+        return new ConfigChanges(settings, defaults, brokers, defaultReplicas, image)
                 .apply(ConfigCatalog.BROKER, current, replaceAll, ops);
     }
 
@@ -122,8 +132,16 @@ public final class ConfigChanges {
                 ? outcome
                 : new GroupConfigs(settings)
                         .problem(current, outcome.configs())
+                        .or(() -> deadLetterProblem(current, outcome.configs()))
                         .map(problem -> Outcome.refused(ErrorCode.INVALID_CONFIG, problem))
                         .orElse(outcome);
+    }
+
+    private Optional<String> deadLetterProblem(Map<String, String> current, Map<String, String> configs) {
+        return Optional.ofNullable(configs.get(DeadLetterTopics.NAME))
+                .filter(topic -> !topic.isEmpty() && !topic.equals(current.get(DeadLetterTopics.NAME)))
+                .flatMap(new DeadLetterTopics(settings, image)::problem)
+                .map(problem -> DeadLetterTopics.NAME + ": " + problem);
     }
 
     /** Whether a broker key may be changed while the broker runs. */

@@ -18,7 +18,6 @@ public final class GroupConfigs {
     public static final String MAX_DELAY = "sluice.share.delay.max.ms";
 
     private static final String MAX_STANDBYS = "group.streams.max.standby.replicas";
-    private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
 
     /** Group keys whose broker key may be changed while the broker runs. */
     private static final List<ConfigKey> WITH_DYNAMIC_DEFAULT = ConfigCatalog.GROUP.all().stream()
@@ -88,12 +87,12 @@ public final class GroupConfigs {
                 return Optional.of(heartbeat + ": must be less than " + session);
             }
         }
-        if (effective.intValue(BACKOFF) > effective.intValue(MAX_BACKOFF)) {
+        if (after.containsKey(BACKOFF) && effective.intValue(BACKOFF) > effective.intValue(MAX_BACKOFF)) {
             return Optional.of(
                     BACKOFF + ": must not be larger than " + MAX_BACKOFF + "=" + effective.string(MAX_BACKOFF));
         }
-        return effective.string(DEAD_LETTER_TOPIC).startsWith("__")
-                ? Optional.of(DEAD_LETTER_TOPIC + ": must not begin with __")
+        return effective.string(DeadLetterTopics.NAME).startsWith("__")
+                ? Optional.of(DeadLetterTopics.NAME + ": must not begin with __")
                 : Optional.empty();
     }
 

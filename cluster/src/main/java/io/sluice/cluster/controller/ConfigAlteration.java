@@ -7,8 +7,8 @@ import io.sluice.cluster.metadata.Controller.ConfigChange;
 import io.sluice.cluster.metadata.Controller.ConfigOp;
 import io.sluice.cluster.metadata.Controller.ConfigResult;
 import io.sluice.cluster.metadata.Controller.ResourceType;
-import io.sluice.cluster.metadata.DefaultReplicas;
 import io.sluice.cluster.metadata.InternalTopic;
+import io.sluice.cluster.metadata.Marks;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.security.ClusterSecret;
@@ -75,14 +75,20 @@ final class ConfigAlteration {
         } else {
             current = image.groupConfig(name);
         }
-        ConfigRules.Outcome outcome = rules.in(image).change(current, change);
+        List<ConfigOp> settings =
+                change.ops().stream().filter(op -> !Marks.isChangedBy(op)).toList();
+        ConfigRules.Outcome outcome = rules.in(image)
+                .change(current, new ConfigChange(change.type(), change.name(), change.replaceAll(), settings));
         if (outcome.error() != ErrorCode.NONE) {
             throw new Refusal(outcome.error(), outcome.message());
         }
-        Map<String, String> configs = withOwnership(change, current, outcome.configs());
-        if (change.type() == ResourceType.TOPIC
-                && DefaultReplicas.appliesTo(image.topic(change.name()).orElseThrow())) {
-            configs = DefaultReplicas.marked(configs);
+        Map<String, String> configs =
+                withOwnership(change, current, Marks.kept(current, outcome.configs(), change.ops()));
+        if (change.type() == ResourceType.GROUP
+                && Marks.without(configs).isEmpty()
+                && !Marks.without(current).isEmpty()) {
+            // Resetting the last setting of a group must free its entry.
+            configs = Map.of();
         }
         if (change.type() == ResourceType.BROKER && isTrue(configs) && !isTrue(current)) {
             checkDrain(image, name);

@@ -6,12 +6,14 @@ import io.sluice.cluster.metadata.ClusterFeature;
 import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataPublisher;
+import io.sluice.cluster.metadata.QueueCreation;
 import io.sluice.cluster.quota.QuotaChange;
 import io.sluice.cluster.security.Identity;
 import io.sluice.cluster.security.SubjectId;
 import io.sluice.cluster.security.acl.Acl;
 import io.sluice.cluster.security.acl.AclFilter;
 import io.sluice.log.ErrorCode;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +29,11 @@ public final class ControllerClient implements Controller {
     private final MetadataPublisher images;
     private final Leaderships leaderships;
 
-    public ControllerClient(ControllerAccess access, MetadataPublisher images, Leaderships leaderships) {
+    private final InstantSource clock;
+
+    public ControllerClient(
+            ControllerAccess access, MetadataPublisher images, Leaderships leaderships, InstantSource clock) {
+        this.clock = clock;
         this.access = access;
         this.images = images;
         this.leaderships = leaderships;
@@ -62,7 +68,10 @@ public final class ControllerClient implements Controller {
 
     @Override
     public CompletionStage<List<ConfigResult>> alterConfigs(List<ConfigChange> changes, boolean validateOnly) {
-        return ask(new ControllerRequest.AlterConfigs(changes, validateOnly), ADMIN_TIMEOUT_MS);
+        List<ConfigChange> marked = changes.stream()
+                .map(change -> QueueCreation.marked(change, images.image(), clock.millis()))
+                .toList();
+        return ask(new ControllerRequest.AlterConfigs(marked, validateOnly), ADMIN_TIMEOUT_MS);
     }
 
     @Override

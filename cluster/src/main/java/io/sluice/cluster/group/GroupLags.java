@@ -14,12 +14,15 @@ import io.sluice.log.ErrorCode;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.ObjLongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,14 +70,22 @@ public final class GroupLags {
     private final Limits limits;
     private final AtomicBoolean looking = new AtomicBoolean();
     private volatile boolean omissionSaid;
+    private final ObjLongConsumer<GroupLag> onMissed;
 
-    /** @param clock tells what time it is when the gauges are read */
+    /** What the groups had missed at the last look. */
+    private volatile Map<GroupLag.Key, Long> missed = Map.of();
+
+    /** @param clock tells what time it is when the gauges are read
+     * @param onMissed is told each missed record once, as long as this node coordinates the group
+     */
     public GroupLags(
             GroupCoordinators coordinators,
             Backlogs backlogs,
             MeterRegistry registry,
             InstantSource clock,
-            Limits limits) {
+            Limits limits,
+            ObjLongConsumer<GroupLag> onMissed) {
+        this.onMissed = onMissed;
         this.coordinators = coordinators;
         this.reader = new LagReader(backlogs);
         this.meters = new GroupLagMeters(registry, clock);
@@ -139,7 +150,22 @@ public final class GroupLags {
         return reader.read(found.offsets()).thenAccept(lags -> {
             meters.show(lags, found.omitted());
             sayOnce(found.omitted());
+            reportMissed(lags);
         });
+    }
+
+    private void reportMissed(List<GroupLag> lags) {
+        Map<GroupLag.Key, Long> now = new HashMap<>();
+        for (GroupLag lag : lags) {
+            long more = lag.missed() - missed.getOrDefault(lag.key(), 0L);
+            if (more > 0) {
+                onMissed.accept(lag, more);
+            }
+            if (lag.missed() > 0) {
+                now.put(lag.key(), lag.missed());
+            }
+        }
+        missed = now;
     }
 
     private void sayOnce(long omitted) {

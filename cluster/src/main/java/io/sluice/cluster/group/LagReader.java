@@ -69,7 +69,8 @@ public final class LagReader {
                 position.partition().partition(),
                 behind,
                 OffsetJumps.between(from, of.lastStable()),
-                behind == 0 ? Backlog.NOTHING : since.getOrDefault(position.spot(of), GroupLag.UNKNOWN));
+                behind == 0 ? Backlog.NOTHING : since.getOrDefault(position.spot(of), GroupLag.UNKNOWN),
+                position.offset() < 0 ? 0 : OffsetJumps.between(position.offset(), of.start()));
     }
 
     private CompletableFuture<Map<Spot, Long>> times(

@@ -190,7 +190,11 @@ public interface Controller {
         SET,
         DELETE,
         APPEND,
-        SUBTRACT
+        SUBTRACT,
+        /** Adds the value to one of the {@link Marks}. No client can ask for this. */
+        MARK,
+        /** Removes one of the {@link Marks}. No client can ask for this. */
+        UNMARK
     }
 
     /**

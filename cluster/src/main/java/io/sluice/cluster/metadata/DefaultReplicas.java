@@ -9,14 +9,11 @@ import java.util.Map;
  * The replicas of a topic for which nobody has chosen a number: three, or one on each node. Such a topic follows the
  * cluster as nodes join and leave.
  *
- * <p>A mark among the topic's stored settings says so, and thereby reaches snapshots and backups. The mark is not in the
- * catalog, so clients neither see it nor copy it to other clusters. Topics of earlier versions lack it.
+ * <p>One of its {@link Marks} says so. Topics of earlier versions lack it.
  */
 public final class DefaultReplicas {
     /** The number that such a topic has where there are enough nodes. */
     public static final int FULL = 3;
-
-    private static final String MARK = "sluice.replicas.follow";
 
     private DefaultReplicas() {}
 
@@ -27,18 +24,18 @@ public final class DefaultReplicas {
     }
 
     public static boolean appliesTo(TopicInfo topic) {
-        return topic.configs().containsKey(MARK);
+        return topic.configs().containsKey(Marks.FOLLOWS_CLUSTER);
     }
 
     public static Map<String, String> marked(Map<String, String> configs) {
         Map<String, String> marked = new HashMap<>(configs);
-        marked.put(MARK, "true");
+        marked.put(Marks.FOLLOWS_CLUSTER, "true");
         return Map.copyOf(marked);
     }
 
-    public static Map<String, String> unmarked(Map<String, String> configs) {
+    private static Map<String, String> unmarked(Map<String, String> configs) {
         Map<String, String> unmarked = new HashMap<>(configs);
-        unmarked.remove(MARK);
+        unmarked.remove(Marks.FOLLOWS_CLUSTER);
         return Map.copyOf(unmarked);
     }
 

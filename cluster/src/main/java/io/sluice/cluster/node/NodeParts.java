@@ -185,7 +185,7 @@ final class NodeParts {
         this.states = ReplicaStateKeeper.open(directory.path().resolve("replica-state"), reserve, background);
         this.peers = new Peers(settings.nodeId(), ports.profile());
         ControllerAccess access = controllerAccess();
-        this.controllerClient = new ControllerClient(access, images, leaderships);
+        this.controllerClient = new ControllerClient(access, images, leaderships, options.clock());
         this.replicas = new ReplicaTransport(partitions, peers, ports, leaderships, this::seekLeader, images::image);
         this.context = new ServiceContext(
                 options,

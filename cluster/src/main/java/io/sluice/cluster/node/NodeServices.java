@@ -9,6 +9,7 @@ import io.sluice.actors.partition.TopicPartition;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.retention.DefaultRetention;
+import io.sluice.cluster.retention.MissedRecords;
 import io.sluice.cluster.retention.ReaderKind;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.ServiceContext;
@@ -40,6 +41,7 @@ final class NodeServices implements LeaderService {
     /** Opens them in the given order, so that a service can use the earlier ones. */
     void open(List<Service> services, Node node, ServiceContext context, ReaderKind groups) {
         this.node = node;
+        parts.add(new MissedRecords(context.meters(), context.options().clock()));
         for (Service service : services) {
             Service.Instance instance = service.open(node, context);
             service.topics().forEach(topic -> add(topic.topic(), instance));

@@ -6,6 +6,7 @@ import akka.actor.Scheduler;
 import akka.actor.typed.ActorRef;
 import io.sluice.actors.partition.PartitionCommand;
 import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.cluster.Node;
 import io.sluice.cluster.backup.Backups;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.directory.DiskGuard;
@@ -13,6 +14,7 @@ import io.sluice.cluster.group.Backlogs;
 import io.sluice.cluster.group.GroupLags;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.cluster.retention.MissedRecords;
 import io.sluice.cluster.security.port.Exposure;
 import io.sluice.cluster.security.port.NodePorts;
 import io.sluice.cluster.tier.TierCleanup;
@@ -37,13 +39,15 @@ final class PeriodicTasks {
     private static final Duration TIER_INTERVAL = Duration.ofSeconds(1);
     private static final Duration REPLICAS_INTERVAL = Duration.ofMillis(500);
 
+    private final Node node;
     private final NodeParts parts;
     private final BrokerSettings settings;
     private final Backlogs backlogs;
     private final Map<Duration, List<Runnable>> tasks = new HashMap<>();
     private final List<Cancellable> tickers = new CopyOnWriteArrayList<>();
 
-    PeriodicTasks(NodeParts parts, Backlogs backlogs) {
+    PeriodicTasks(Node node, NodeParts parts, Backlogs backlogs) {
+        this.node = node;
         this.parts = parts;
         this.settings = parts.options.settings();
         this.backlogs = backlogs;
@@ -102,7 +106,8 @@ final class PeriodicTasks {
                 backlogs,
                 parts.options.metrics(),
                 parts.options.clock(),
-                GroupLags.Limits.of(settings));
+                GroupLags.Limits.of(settings),
+                (lag, records) -> node.service(MissedRecords.class).add("group", lag.group(), lag.topic(), records));
         GroupLags.interval(settings).ifPresent(interval -> every(interval, lags::look));
     }
 

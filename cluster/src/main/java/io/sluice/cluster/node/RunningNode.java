@@ -105,7 +105,7 @@ final class RunningNode implements SluiceNode {
 
         this.producer = new RecordProducer(this, leaders, lookups, repeats, parts.options.clock());
         this.registration = new BrokerRegistration(parts, stopping::get);
-        this.tasks = new PeriodicTasks(parts, backlogs);
+        this.tasks = new PeriodicTasks(this, parts, backlogs);
         ClusterMetrics.bind(this, parts);
         parts.system.getWhenTerminated().whenCompleteAsync((done, failure) -> release());
         CoordinatedShutdown.get(parts.system)

@@ -6,6 +6,7 @@ import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.group.GroupLags;
+import io.sluice.cluster.metadata.Marks;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.security.acl.Access;
 import io.sluice.cluster.security.acl.Operation;
@@ -139,6 +140,7 @@ public final class DefaultRetention implements Service.Instance {
     private boolean applies(UUID topicId) {
         MetadataImage image = node.metadata();
         return image.topic(topicId)
+                .filter(topic -> !topic.configs().containsKey(Marks.DEAD_LETTERS_OF))
                 .map(topic -> context.rules().logConfig(image, topic))
                 .filter(config -> config.delete() && config.retentionMs() == LogConfig.RETENTION_UNSET)
                 .isPresent();

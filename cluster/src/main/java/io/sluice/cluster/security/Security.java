@@ -11,6 +11,7 @@ import io.sluice.cluster.metadata.MetadataEntries;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.security.acl.Access;
 import io.sluice.cluster.security.acl.Authorizer;
+import io.sluice.cluster.security.acl.DeadLetterSources;
 import io.sluice.cluster.security.acl.EngineRights;
 import io.sluice.cluster.tls.TlsSource;
 import java.time.InstantSource;
@@ -35,6 +36,7 @@ public final class Security implements AutoCloseable {
     private final InstantSource clock;
     private final AuditLog audit;
     private final Authorizer authorizer;
+    private final DeadLetterSources deadLetters;
     private final CredentialChecks checks;
     private final DerivedLogins derivedLogins;
     private ClusterSecret localSecret;
@@ -53,6 +55,7 @@ public final class Security implements AutoCloseable {
         SecuritySettings settings = broker.security();
         this.authorizer = new Authorizer(
                 settings.authorizes(), settings.superUsers(), settings.allowsEveryoneIfNoAcl(), () -> image().acls());
+        this.deadLetters = new DeadLetterSources(metadata);
         this.checks = new CredentialChecks(broker, this::users, this::secret, meters, clock);
         this.derivedLogins = new DerivedLogins(settings, metadata, new EngineConnection(broker, tls));
         for (MetadataEntries kind : MetadataEntries.values()) {
@@ -100,7 +103,7 @@ public final class Security implements AutoCloseable {
         Session judged = session.identity().job().orElse(null) instanceof Job.Query query
                 ? new Session(session.identity(), query.address(), session.listener())
                 : session;
-        return new Access(judged, authorizer, new EngineRights(session.identity(), metadata), audit);
+        return new Access(judged, authorizer, new EngineRights(session.identity(), metadata), deadLetters, audit);
     }
 
     /** Begins a SASL authentication. Empty if the peer's listener does not offer the mechanism. */

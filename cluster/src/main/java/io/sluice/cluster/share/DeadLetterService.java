@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * Writes the dead letters that a relay brings to this node. A request names only offsets: records never travel through a relay.
  *
  * <pre>
- *   request    i8 type (0), {@linkplain ShareFields key}, string sourceTopic, string topic, i8 copy, i16 deliveryLimit, list of range
+ *   request    i8 type (0), {@linkplain ShareFields key}, string sourceTopic, i8 copy, i16 deliveryLimit, i32 redrives, list of range
  *   response   i64 nextOffset, string problem
  * </pre>
  */
@@ -42,9 +42,9 @@ public record DeadLetterService(DeadLetters.Sender writer) implements RelayedSer
         TopicPartition source = letters.source();
         return ShareFields.request(WRITE, new ShareKey(letters.group(), source.topicId(), source.partition()))
                 .string(source.topic())
-                .string(letters.topic())
                 .i8(letters.copy() ? 1 : 0)
                 .i16(letters.deliveryLimit())
+                .i32(letters.redrives())
                 .list(letters.ranges(), ShareFields::writeRange)
                 .toBytes();
     }
@@ -59,7 +59,7 @@ public record DeadLetterService(DeadLetters.Sender writer) implements RelayedSer
             ShareKey key = ShareFields.key(in);
             TopicPartition source = new TopicPartition(key.topicId(), in.string(), key.partition());
             return new DeadLetters(
-                    key.group(), source, in.string(), in.i8() != 0, in.i16(), in.list(ShareFields::readRange));
+                    key.group(), source, in.i8() != 0, in.i16(), in.i32(), in.list(ShareFields::readRange));
         });
     }
 

@@ -10,10 +10,12 @@ import io.sluice.cluster.metadata.ConfigRules;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
+import io.sluice.log.LogConfig;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /** Appends dead letters to a partition that this node leads. Thread-safe. */
@@ -26,18 +28,22 @@ public final class DeadLetterWriter implements DeadLetters.Sender {
 
     private final Semaphore writes = new Semaphore(MAX_CONCURRENT_WRITES);
     private final Supplier<? extends MetadataImage> images;
+    private final BiFunction<MetadataImage, String, String> topics;
     private final ConfigRules rules;
     private final OriginalReader reader;
     private final ShareMetrics metrics;
     private final InstantSource clock;
 
+    /** @param topics finds the dead-letter topic of a group */
     public DeadLetterWriter(
             Supplier<? extends MetadataImage> images,
+            BiFunction<MetadataImage, String, String> topics,
             ConfigRules rules,
             OriginalReader reader,
             ShareMetrics metrics,
             InstantSource clock) {
         this.images = images;
+        this.topics = topics;
         this.rules = rules;
         this.reader = reader;
         this.metrics = metrics;
@@ -47,7 +53,10 @@ public final class DeadLetterWriter implements DeadLetters.Sender {
     @Override
     public CompletionStage<Written> send(DeadLetters letters) {
         MetadataImage image = images.get();
-        MetadataImage.TopicInfo topic = image.topic(letters.topic()).orElse(null);
+        MetadataImage.TopicInfo topic = image.topic(topics.apply(image, letters.group()))
+                .filter(found -> DeadLetterRouter.unmarkedSources(image, letters, found.configs())
+                        .isEmpty())
+                .orElse(null);
         PartitionHandle target = topic == null
                 ? null
                 : reader.partitions().leader(topic.id(), DeadLetterRouter.partitionOf(letters, topic));
@@ -55,10 +64,12 @@ public final class DeadLetterWriter implements DeadLetters.Sender {
             return CompletableFuture.completedFuture(
                     Written.failed(target == null ? "its leader has changed" : "its leader is busy"));
         }
-        int maxBytes = rules.logConfig(image, topic.configs()).maxMessageBytes();
+        LogConfig config = rules.logConfig(image, topic.configs());
+        int maxLetterBytes = (int) Math.min(Integer.MAX_VALUE, config.segmentBytes());
+        int maxBytes = Math.min(config.maxMessageBytes(), maxLetterBytes);
         return reader.read(letters)
                 .thenApplyAsync(
-                        originals -> new DeadLetterBatch(letters, originals, maxBytes, clock.millis()),
+                        originals -> new DeadLetterBatch(letters, originals, maxBytes, maxLetterBytes, clock.millis()),
                         reader.background())
                 .thenCompose(batch -> append(target, batch))
                 .handle((written, failure) -> {
@@ -75,7 +86,8 @@ public final class DeadLetterWriter implements DeadLetters.Sender {
                     Written.failed("the new leader of the records has not committed them yet"));
         }
         CompletableFuture<Written> written = new CompletableFuture<>();
-        target.append(batch.bytes(), AppendOrigin.CLIENT, ACKS_ALL, COMMIT_TIMEOUT_MS, result -> {
+        // A whole copy with its headers may exceed max.message.bytes, which holds only for clients.
+        target.append(batch.bytes(), AppendOrigin.COORDINATOR, ACKS_ALL, COMMIT_TIMEOUT_MS, result -> {
             if (result instanceof AppendResult.Rejected rejected) {
                 written.complete(Written.failed(rejected.error() + ": " + rejected.message()));
             } else {

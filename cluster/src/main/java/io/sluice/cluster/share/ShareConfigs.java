@@ -56,9 +56,7 @@ public final class ShareConfigs {
                 config.booleanValue("share.renew.acknowledge.enable"),
                 config.string("share.isolation.level").equals("read_committed"),
                 config.string("share.auto.offset.reset"),
-                ClusterFeature.SHARE.of(image) >= DEAD_LETTERS_VERSION
-                        ? config.string("errors.deadletterqueue.topic.name")
-                        : "",
+                ClusterFeature.SHARE.of(image) >= DEAD_LETTERS_VERSION,
                 config.booleanValue("errors.deadletterqueue.copy.record.enable"),
                 new Backoff(
                         config.intValue(GroupConfigs.BACKOFF),

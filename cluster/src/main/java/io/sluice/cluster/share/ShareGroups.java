@@ -6,6 +6,7 @@ import io.sluice.actors.BoundedExecutor;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.share.CoordinatorTerm;
 import io.sluice.actors.share.ShareAccess;
+import io.sluice.actors.share.ShareConfig;
 import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareMetrics;
 import io.sluice.actors.share.ShareRequest;
@@ -20,15 +21,17 @@ import io.sluice.actors.share.state.StateResponse;
 import io.sluice.actors.share.state.StateSettings;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.config.ConfigResolver;
+import io.sluice.cluster.config.DeadLetterTopics;
 import io.sluice.cluster.config.GroupConfigs;
 import io.sluice.cluster.group.GroupLags;
 import io.sluice.cluster.membership.RelayMeters;
 import io.sluice.cluster.metadata.InternalTopic;
+import io.sluice.cluster.metadata.QueueCreation;
 import io.sluice.cluster.relay.CoordinatorLocator;
 import io.sluice.cluster.relay.RelayLimits;
 import io.sluice.cluster.relay.RelayLink;
 import io.sluice.cluster.relay.RequestRelay;
+import io.sluice.cluster.retention.MissedRecords;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.ServiceContext;
 import io.sluice.cluster.share.queue.QueueService;
@@ -78,6 +81,7 @@ public final class ShareGroups implements Service.Instance, ShareStates, QueueSe
     private final SharePartitions partitions;
     private final ShareAccess access;
     private final ShareStates states;
+    private final SuspectTurns turns;
     private final Queues queues;
     private final Node node;
     private final ServiceContext context;
@@ -111,14 +115,19 @@ public final class ShareGroups implements Service.Instance, ShareStates, QueueSe
                 request,
                 stateSettings.commitTimeoutMs());
         ShareConfigs configs = new ShareConfigs(settings, context.images()::image);
+        QueueStarts starts = new QueueStarts(context);
+        context.images().onChange(starts);
+        this.turns = new SuspectTurns(locator, link("share-turn"), clock);
         this.partitions = new SharePartitions(
                 context.system(),
                 context.partitions()::leader,
                 new ShareContext(
                         limits(),
                         configs::of,
+                        starts::of,
                         stored,
                         deadLetters(),
+                        this::missed,
                         memoryFull,
                         metrics,
                         node.coldReads(),
@@ -138,6 +147,10 @@ public final class ShareGroups implements Service.Instance, ShareStates, QueueSe
     @Override
     public Queues queues() {
         return queues;
+    }
+
+    public SuspectTurns turns() {
+        return turns;
     }
 
     /** The share partitions of the whole cluster. */
@@ -176,18 +189,40 @@ public final class ShareGroups implements Service.Instance, ShareStates, QueueSe
     @Override
     public CompletableFuture<ErrorCode> initialize(
             String group, CoordinatorTerm term, int stateEpoch, UUID topicId, Map<Integer, Long> startOffsets) {
-        return states.initialize(group, term, stateEpoch, topicId, startOffsets);
+        return states.initialize(group, term, stateEpoch, topicId, startOffsets).thenApply(error -> {
+            // Kafka's consumer fetches only after its next heartbeat, and must get the jobs that are written until
+            // then.
+            if (error == ErrorCode.NONE
+                    && partitions.config(group).offsetReset().equals(ShareConfig.CREATION)) {
+                startOffsets.forEach((partition, offset) -> {
+                    if (offset == BY_RESET_POLICY) {
+                        startPartition(new ShareKey(group, topicId, partition));
+                    }
+                });
+            }
+            return error;
+        });
     }
 
     @Override
     public CompletableFuture<ErrorCode> delete(
             String group, CoordinatorTerm term, int stateEpoch, UUID topicId, Collection<Integer> numbers) {
-        return states.delete(group, term, stateEpoch, topicId, numbers);
+        return context.controller()
+                .alterConfigs(List.of(QueueCreation.forgotten(group)), false)
+                .toCompletableFuture()
+                .thenCompose(results -> results.get(0).error() == ErrorCode.NONE
+                        ? states.delete(group, term, stateEpoch, topicId, numbers)
+                        : CompletableFuture.completedFuture(ErrorCode.COORDINATOR_NOT_AVAILABLE));
     }
 
-    /** The state coordinator repeats this, so a failure needs no handling. */
+    /** The state coordinator or the first fetch repeats this, so a failure needs no handling. */
     private void startPartition(ShareKey key) {
         CompletableFuture<?> unused = queues.ask(ShareRequest.Acquire.nothing(key));
+    }
+
+    private void missed(ShareKey key, long records) {
+        node.metadata().topic(key.topicId()).ifPresent(topic -> node.service(MissedRecords.class)
+                .add("queue", key.group(), topic.name(), records));
     }
 
     private DeadLetters.Sender deadLetters() {
@@ -199,13 +234,14 @@ public final class ShareGroups implements Service.Instance, ShareStates, QueueSe
                 new BoundedExecutor(context.background(), 1));
         DeadLetterWriter writer = new DeadLetterWriter(
                 context.images()::image,
+                (image, group) -> new DeadLetterTopics(settings, image).of(group),
                 context.rules(),
                 reader,
                 metrics,
                 context.options().clock());
         return new DeadLetterRouter(
                 context.images()::image,
-                new ConfigResolver(settings),
+                settings,
                 context.controller(),
                 context.leaderships(),
                 new RequestRelay<>(new DeadLetterService(writer), link("dead-letter")));

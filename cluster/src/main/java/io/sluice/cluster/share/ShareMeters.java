@@ -27,6 +27,7 @@ final class ShareMeters {
         metrics.counter("share.dead.letters", "dead letters written by this broker", counted.deadLetters);
         metrics.counter(
                 "share.dead.letter.retries", "failed attempts to write dead letters", counted.deadLetterRetries);
+        metrics.counter("share.records.redriven", "dead letters that were sent back", counted.redriven);
         metrics.counter("share.state.retries", "failed attempts to write share state", counted.writeRetries);
         metrics.counter(
                 "share.state.reloads",

@@ -25,9 +25,9 @@ import java.util.function.Consumer;
  *   3 Write        i32 leaderEpoch, i64 incarnation, ranges
  *   4 Summarize    i64 logStartOffset
  *
- *   response       i16 error, i64 incarnation, i64 startOffset, i64 finished, i64 failed, ranges, i64 lastDueMs
+ *   response       i16 error, i64 incarnation, i64 startOffset, i64 finished, i64 failed, i64 redriven, i64 firstUnfinished, ranges, i64 lastDueMs
  *   term           i32 partition, i32 leaderEpoch
- *   ranges         list of (i64 first, i64 last, i8 state, i16 deliveryCount, i64 dueMs)
+ *   ranges         list of (i64 first, i64 last, i8 state, i16 deliveryCount, i64 dueMs, i32 redrives)
  * </pre>
  */
 public record StateService(StateCoordinators coordinators) implements RelayedService<StateRequest, StateResponse> {
@@ -112,6 +112,8 @@ public record StateService(StateCoordinators coordinators) implements RelayedSer
                 .i64(summary.startOffset())
                 .i64(summary.finished())
                 .i64(summary.failed())
+                .i64(summary.redriven())
+                .i64(summary.firstUnfinished())
                 .list(response.ranges(), StateService::writeRange)
                 .i64(response.lastDueMs())
                 .toBytes();
@@ -124,7 +126,7 @@ public record StateService(StateCoordinators coordinators) implements RelayedSer
                 in -> new StateResponse(
                         ErrorCode.of(in.i16()),
                         in.i64(),
-                        new Progress.Summary(in.i64(), in.i64(), in.i64()),
+                        new Progress.Summary(in.i64(), in.i64(), in.i64(), in.i64(), in.i64()),
                         in.list(StateService::readRange),
                         in.i64()));
     }
@@ -134,10 +136,11 @@ public record StateService(StateCoordinators coordinators) implements RelayedSer
                 .i64(range.last())
                 .i8(range.state().code())
                 .i16(range.deliveryCount())
-                .i64(range.dueMs());
+                .i64(range.dueMs())
+                .i32(range.redrives());
     }
 
     private static StateRange readRange(ByteReader in) {
-        return new StateRange(in.i64(), in.i64(), DeliveryState.of(in.i8()), in.i16(), in.i64());
+        return new StateRange(in.i64(), in.i64(), DeliveryState.of(in.i8()), in.i16(), in.i64(), in.i32());
     }
 }

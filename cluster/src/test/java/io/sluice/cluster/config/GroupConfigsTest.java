@@ -43,7 +43,7 @@ class GroupConfigsTest {
                 .containsEntry("share.partition.max.record.locks", "4000")
                 .containsEntry("streams.num.standby.replicas", "2")
                 .containsEntry("share.delivery.count.limit", "7")
-                .containsEntry("share.auto.offset.reset", "latest");
+                .containsEntry("share.auto.offset.reset", "creation");
     }
 
     @ParameterizedTest
@@ -80,8 +80,8 @@ class GroupConfigsTest {
 
     @Test
     void aVariableFromAClientStaysText() {
-        assertThat(set(Map.of(), "errors.deadletterqueue.topic.name", "${env:PATH}")
-                        .configs())
-                .containsValue("${env:PATH}");
+        assertThat(set(Map.of(), "errors.deadletterqueue.topic.name", "dlq.${env:PATH}")
+                        .message())
+                .contains("${env:PATH}");
     }
 }

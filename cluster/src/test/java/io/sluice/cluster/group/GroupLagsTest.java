@@ -74,7 +74,8 @@ class GroupLagsTest {
                 new Backlogs(new Directory(), this::ask, Runnable::run),
                 registry,
                 () -> Instant.ofEpochMilli(NOW_MS),
-                new GroupLags.Limits(partitionsMax, 10_000));
+                new GroupLags.Limits(partitionsMax, 10_000),
+                (lag, records) -> {});
     }
 
     private CompletableFuture<Answer> ask(int broker, Question question) {

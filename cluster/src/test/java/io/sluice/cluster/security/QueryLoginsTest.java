@@ -114,6 +114,7 @@ class QueryLoginsTest {
             wildcard  | TRANSACTIONAL_ID | _sluice_sql_a_-1      | ''
             wildcard  | TOPIC            | __sluice_sql          | ''
             root      | TOPIC            | _sluice_sql_a_state   | READ WRITE CREATE DELETE DESCRIBE
+            root      | GROUP            | _sluice_sql_a_        | DESCRIBE
             root      | TOPIC            | __sluice_sql          | CREATE DELETE DESCRIBE
             """)
     void eachClientHasItsOwnRights(String who, ResourceType type, String name, String expected) {

@@ -14,6 +14,7 @@ import io.sluice.actors.share.dead.DeadLetters.Written;
 import io.sluice.cluster.FakeLeader;
 import io.sluice.cluster.membership.Leaderships;
 import io.sluice.cluster.metadata.ConfigRules;
+import io.sluice.cluster.metadata.Marks;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
@@ -39,8 +40,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A queue forgets the records whose dead letters count as written. Here the offsets 5 to 9 have failed. */
 class DeadLetterWriterTest {
     private static final TopicPartition SOURCE = new TopicPartition(new UUID(1, 1), "jobs", 0);
-    private static final TopicInfo TARGET =
-            new TopicInfo(new UUID(2, 2), "dlq.jobs", false, List.of(new PartitionInfo(0, 0, List.of(1))), Map.of());
+    private static final TopicInfo TARGET = new TopicInfo(
+            new UUID(2, 2),
+            "dlq.jobs",
+            false,
+            List.of(new PartitionInfo(0, 0, List.of(1))),
+            Map.of(Marks.DEAD_LETTERS_OF, "jobs"));
     private static final AppendResult COMMITTED = new AppendResult.Appended(0, 1, -1, 0);
 
     private final LocalPartitions partitions = new LocalPartitions();
@@ -48,6 +53,7 @@ class DeadLetterWriterTest {
     private RemoteLogs remote = RemoteLogs.NONE;
     private final DeadLetterWriter writer = new DeadLetterWriter(
             () -> stub(MetadataImage.class, Map.of("topic", Optional.of(TARGET))),
+            (image, group) -> TARGET.name(),
             stub(ConfigRules.class, Map.of("logConfig", LogConfig.DEFAULTS)),
             new OriginalReader(partitions, new Leaderships(), () -> remote, 1 << 20, Runnable::run),
             new ShareMetrics(),
@@ -64,7 +70,7 @@ class DeadLetterWriterTest {
     }
 
     private CompletableFuture<Written> send(boolean copy) {
-        var letters = new DeadLetters("workers", SOURCE, TARGET.name(), copy, 5, List.of(new AcquiredRange(5, 9, 1)));
+        var letters = new DeadLetters("workers", SOURCE, copy, 5, 0, List.of(new AcquiredRange(5, 9, 1)));
         return writer.send(letters).toCompletableFuture();
     }
 

@@ -11,6 +11,7 @@ import io.sluice.actors.share.CoordinatorTerm;
 import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.share.ShareResponse;
+import io.sluice.actors.share.Suspect;
 import io.sluice.actors.share.core.DeliveryState;
 import io.sluice.actors.share.core.Progress;
 import io.sluice.actors.share.core.StateRange;
@@ -35,25 +36,28 @@ class ShareMessagesTest {
     @Test
     void requestsToSharePartitions() {
         ShareService service = new ShareService(null);
-        ShareRequest.Acquire acquire = new ShareRequest.Acquire(KEY, OWNER, 1, 2, 3);
+        ShareRequest.Acquire acquire = new ShareRequest.Acquire(KEY, OWNER, 1, 2, 3, true);
         List<Acknowledgement> rejected = List.of(new Acknowledgement(8, 9, Acknowledgement.Type.REJECT));
 
-        request(service, acquire, "00", OWNER_BYTES + "00000001 00000002 00000003");
+        request(service, acquire, "00", OWNER_BYTES + "00000001 00000002 00000003 01");
         request(service, new ShareRequest.Await(KEY), "01", "");
         request(
                 service,
                 new ShareRequest.Acknowledge(KEY, OWNER, rejected),
                 "02",
                 OWNER_BYTES + ONE_RANGE + "03" + hex(Acknowledgement.GROUP_BACKOFF));
-        request(service, new ShareRequest.Release(KEY, OWNER), "03", OWNER_BYTES);
+        request(service, new ShareRequest.Release(KEY, OWNER, true), "03", OWNER_BYTES + "01");
+        var redrive = new ShareRequest.Redrive(KEY, 8, 2, true);
+        request(service, redrive, "07", "0000000000000008 00000002 01");
+        response(service, redrive, new ShareResponse.Redriven(ErrorCode.NONE, null, true), "0000 ffffffff 01");
         request(service, new ShareRequest.Verify(KEY), "04", "");
         request(service, new ShareRequest.Describe(KEY), "05", "");
         request(service, new ShareRequest.Undo(KEY, OWNER, RANGES), "06", OWNER_BYTES + ONE_RANGE + "0002");
         response(
                 service,
                 acquire,
-                new ShareResponse.Acquired(ErrorCode.NONE, null, 7, RANGES),
-                "0000 ffffffff 00000007" + ONE_RANGE + "0002");
+                new ShareResponse.Acquired(ErrorCode.NONE, null, 7, RANGES, Suspect.TAKEN),
+                "0000 ffffffff 00000007" + ONE_RANGE + "0002 02");
         response(
                 service,
                 new ShareRequest.Await(KEY),
@@ -82,14 +86,14 @@ class ShareMessagesTest {
                 service,
                 new StateRequest.Write(KEY, 1, 2, ranges),
                 "03",
-                "00000001 0000000000000002" + ONE_RANGE + "03 0002" + hex(StateRange.NO_DELAY));
+                "00000001 0000000000000002" + ONE_RANGE + "03 0002" + hex(StateRange.NO_DELAY) + "00000000");
         request(service, new StateRequest.Summarize(KEY, 1), "04", "0000000000000001");
         response(
                 service,
                 read,
-                new StateResponse(ErrorCode.NONE, 1, new Progress.Summary(2, 3, 4), ranges, StateRange.NO_DELAY),
-                "0000 0000000000000001 0000000000000002 0000000000000003 0000000000000004" + ONE_RANGE + "03 0002"
-                        + hex(StateRange.NO_DELAY).repeat(2));
+                new StateResponse(ErrorCode.NONE, 1, new Progress.Summary(2, 3, 4, 5, 1), ranges, StateRange.NO_DELAY),
+                "0000 0000000000000001 0000000000000002 0000000000000003 0000000000000004" + hex(5) + hex(1) + ONE_RANGE
+                        + "03 0002" + hex(StateRange.NO_DELAY) + "00000000" + hex(StateRange.NO_DELAY));
     }
 
     @Test
@@ -114,24 +118,24 @@ class ShareMessagesTest {
     @Test
     void dueTimes() {
         StateService service = new StateService(null);
-        List<StateRange> ranges = List.of(new StateRange(8, 9, DeliveryState.AVAILABLE, 2, 6));
+        List<StateRange> ranges = List.of(new StateRange(8, 9, DeliveryState.AVAILABLE, 2, 6, 1));
         StateRequest write = new StateRequest.Write(KEY, 1, 2, ranges);
 
-        request(service, write, "03", "00000001 0000000000000002" + ONE_RANGE + "00 0002 0000000000000006");
+        request(service, write, "03", "00000001 0000000000000002" + ONE_RANGE + "00 0002 0000000000000006 00000001");
         response(
                 service,
                 write,
-                new StateResponse(ErrorCode.NONE, 1, new Progress.Summary(2, 3, 4), ranges, 7),
-                "0000 0000000000000001 0000000000000002 0000000000000003 0000000000000004" + ONE_RANGE
-                        + "00 0002 0000000000000006 0000000000000007");
+                new StateResponse(ErrorCode.NONE, 1, new Progress.Summary(2, 3, 4, 5, 1), ranges, 7),
+                "0000 0000000000000001 0000000000000002 0000000000000003 0000000000000004" + hex(5) + hex(1) + ONE_RANGE
+                        + "00 0002 0000000000000006 00000001 0000000000000007");
     }
 
     @Test
     void deadLetters() {
         DeadLetterService service = new DeadLetterService(null);
-        DeadLetters letters = new DeadLetters("g", new TopicPartition(KEY.topicId(), "a", 3), "b", true, 5, RANGES);
+        DeadLetters letters = new DeadLetters("g", new TopicPartition(KEY.topicId(), "a", 3), true, 5, 1, RANGES);
 
-        request(service, letters, "00", "0000000161 0000000162 01 0005" + ONE_RANGE + "0002");
+        request(service, letters, "00", "0000000161 01 0005 00000001" + ONE_RANGE + "0002");
         response(service, letters, new DeadLetters.Written(9, null), "0000000000000009 ffffffff");
     }
 

@@ -80,6 +80,8 @@ public final class ConsoleRoutes implements HttpApi, Routes {
             "map-drawing.js",
             "map.css",
             "map.js",
+            "backups.js",
+            "dependents.js",
             "mqtt.js",
             "navigation.js",
             "newest.js",

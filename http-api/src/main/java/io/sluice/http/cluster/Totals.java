@@ -10,16 +10,20 @@ import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.PossibleLoss;
+import io.sluice.cluster.notice.Notice;
+import io.sluice.cluster.notice.Notices;
 import io.sluice.cluster.retention.DefaultRetention;
 import io.sluice.cluster.retention.Holdup;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.route.Caller;
+import io.sluice.http.route.Json;
 import io.sluice.http.topic.TierSizes;
 import io.sluice.log.LogView;
 import io.sluice.log.OffsetJumps;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,6 +44,7 @@ final class Totals {
     private final SortedSet<String> underReplicatedTopics = new TreeSet<>();
     private final List<Map<String, Object>> possibleLosses = new ArrayList<>();
     private final List<Holdup> holdups = new ArrayList<>();
+    private final Set<Notice> notices = new LinkedHashSet<>();
     private long topics;
     private long partitions;
     private long leaderless;
@@ -74,6 +79,7 @@ final class Totals {
         }
         node.findService(DefaultRetention.class)
                 .ifPresent(retention -> totals.holdups.addAll(retention.holdups(caller.access())));
+        totals.notices.addAll(Notices.of(node, caller.access()));
         totals.leaderlessTopics.removeIf(name -> !mayDescribe(caller, name));
         totals.underReplicatedTopics.removeIf(name -> !mayDescribe(caller, name));
         return totals;
@@ -157,6 +163,7 @@ final class Totals {
                         one.path("reader").asText(),
                         one.path("topic").asText(),
                         one.path("records").asLong())));
+        other.path("notices").forEach(one -> notices.add(Json.MAPPER.convertValue(one, Notice.class)));
         other.path("troubled").forEach(name -> underReplicatedTopics.add(name.asText()));
     }
 
@@ -186,6 +193,9 @@ final class Totals {
             description.put(
                     "possibleLossPartitions",
                     possibleLosses.stream().limit(TROUBLED_MAX).toList());
+        }
+        if (!notices.isEmpty()) {
+            description.put("notices", notices);
         }
         if (!holdups.isEmpty()) {
             description.put("holdups", Holdup.sums(holdups.stream()));

@@ -8,13 +8,13 @@ import io.sluice.actors.group.GroupResponse.Listed;
 import io.sluice.actors.group.GroupResponse.StreamsGroupDescribed;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.InternalTopic;
+import io.sluice.cluster.metadata.Marks;
 import io.sluice.http.route.ErrorProblems;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.log.ErrorCode;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -99,7 +99,7 @@ final class GroupCoordination {
 
     /** The settings that are set on the group. */
     Map<String, String> configs(String group) {
-        return new TreeMap<>(node.metadata().groupConfig(group));
+        return Marks.without(node.metadata().groupConfig(group));
     }
 
     /** The groups of this node. */

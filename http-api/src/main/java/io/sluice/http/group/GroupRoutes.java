@@ -51,7 +51,7 @@ public final class GroupRoutes implements Routes {
         this.descriptions = new GroupDescriptions(groups, node::backlogs, queues, clock);
         this.list = new GroupList(node, others, groups, descriptions);
         this.resets = new OffsetReset(groups, finder, new PartitionPlaces(ends));
-        this.settings = new GroupSettings(node, node.service(QueueService.class).queues());
+        this.settings = new GroupSettings(node);
     }
 
     @Override
@@ -74,7 +74,7 @@ public final class GroupRoutes implements Routes {
                         HttpMethods.PATCH,
                         ONE,
                         Right.onGroup(Operation.ALTER_CONFIGS)
-                                .and(Right.inHandler("for dead letters, WRITE on their topic, READ on sources")),
+                                .and(Right.inHandler("for dead letters, WRITE on their topic")),
                         this::configure),
                 Endpoint.of(HttpMethods.DELETE, ONE, Right.onGroup(Operation.DELETE), this::delete),
                 Endpoint.of(

@@ -5,7 +5,6 @@ import akka.util.ByteString;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.share.DeadLetterRights;
-import io.sluice.cluster.share.queue.Queues;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.ErrorProblems;
 import io.sluice.http.route.Exchange;
@@ -16,7 +15,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /** Changes the settings of a group of any type. The group need not exist. */
-public record GroupSettings(Node node, Queues queues) {
+public record GroupSettings(Node node) {
     /** Reads a request's body. A null value resets a setting. */
     public static Map<String, String> changes(Exchange exchange, ByteString bytes) {
         Map<String, String> changes = JsonBody.parse(exchange, bytes, "configs").texts("configs");
@@ -27,10 +26,10 @@ public record GroupSettings(Node node, Queues queues) {
     }
 
     public CompletionStage<Void> change(Caller caller, String group, Map<String, String> changes) {
-        return new DeadLetterRights(node, caller.access(), caller.action())
-                .check(group, changes)
-                .thenAccept(rights -> require(rights.error(), rights.message()))
-                .thenComposeAsync(allowed -> store(group, changes), queues.timers())
+        if (!DeadLetterRights.allow(caller.access(), caller.action(), changes)) {
+            require(ErrorCode.TOPIC_AUTHORIZATION_FAILED, DeadLetterRights.DENIAL);
+        }
+        return store(group, changes)
                 .thenRun(() -> caller.changed("altered group " + group + ": settings " + changes.keySet()));
     }
 

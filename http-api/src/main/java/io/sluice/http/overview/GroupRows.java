@@ -2,7 +2,10 @@
 package io.sluice.http.overview;
 
 import io.sluice.actors.group.GroupType;
+import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.config.DeadLetterTopics;
 import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.overview.History.Figure;
@@ -20,7 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** {@code GET /v1/overview/groups}. The figures of a group cover the topics that the caller may describe. */
-record GroupRows(Exchange exchange, MetadataImage image, Latest latest, History history) {
+record GroupRows(Exchange exchange, MetadataImage image, BrokerSettings settings, Latest latest, History history) {
     private static final double MS_PER_SECOND = 1_000;
 
     private enum Sort {
@@ -44,10 +47,11 @@ record GroupRows(Exchange exchange, MetadataImage image, Latest latest, History 
         }
     }
 
-    static Optional<String> deadLetterTopic(MetadataImage image, Group group) {
+    /** Empty until the topic exists. */
+    static Optional<String> deadLetterTopic(BrokerSettings settings, MetadataImage image, Group group) {
         return group.type().equals(GroupType.SHARE.label())
-                ? Optional.ofNullable(image.groupConfig(group.name()).get("errors.deadletterqueue.topic.name"))
-                        .filter(name -> !name.isEmpty())
+                ? Optional.of(new DeadLetterTopics(settings, image).of(group.name()))
+                        .filter(name -> image.topic(name).isPresent())
                 : Optional.empty();
     }
 
@@ -66,6 +70,8 @@ record GroupRows(Exchange exchange, MetadataImage image, Latest latest, History 
                 .map(group -> row(group, topic))
                 .filter(row -> topic.isEmpty() || !row.topics().isEmpty())
                 .filter(row -> row.sums().lagMs() > lateSeconds * MS_PER_SECOND)
+                // A query reports its own lag, and its groups outlast it for a while.
+                .filter(row -> lateSeconds < 0 || !row.group().name().startsWith(EngineResources.QUERY_PREFIX))
                 .sorted(order().thenComparing(row -> row.group().name()))
                 .toList();
         return history.read(() -> {
@@ -138,7 +144,7 @@ record GroupRows(Exchange exchange, MetadataImage image, Latest latest, History 
                             return part;
                         })
                         .toList());
-        deadLetterTopic(image, group)
+        deadLetterTopic(settings, image, group)
                 .filter(topic -> row.members() != null && mayDescribe(topic))
                 .ifPresent(topic -> entry.put("deadLetterTopic", topic));
         if (group.type().equals(GroupType.STREAMS.label()) && row.members() != null) {

@@ -110,6 +110,7 @@ public final class OverviewRoutes implements Routes {
                                 exchange -> list(exchange, latest -> new TopicRows(
                                                 exchange,
                                                 node.metadata(),
+                                                node.settings(),
                                                 new TopicConfigs(node.settings()),
                                                 latest,
                                                 history)
@@ -120,9 +121,9 @@ public final class OverviewRoutes implements Routes {
                                 "/v1/overview/groups",
                                 Right.inHandler(
                                         "lists the groups with DESCRIBE, or all with DESCRIBE on the cluster; counts the topics with DESCRIBE"),
-                                exchange -> list(
-                                        exchange,
-                                        latest -> new GroupRows(exchange, node.metadata(), latest, history).page()))
+                                exchange -> list(exchange, latest -> new GroupRows(
+                                                exchange, node.metadata(), node.settings(), latest, history)
+                                        .page()))
                         .with("search", "name", "topic", "late", "sort", "order", "offset", "limit"),
                 Endpoint.of(
                                 HttpMethods.GET,

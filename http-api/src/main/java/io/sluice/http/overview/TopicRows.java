@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.overview;
 
+import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.TopicConfigs;
 import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage;
@@ -24,7 +25,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /** {@code GET /v1/overview/topics}. The topics are those of the metadata now, and their figures those of a snapshot. */
-record TopicRows(Exchange exchange, MetadataImage image, TopicConfigs configs, Latest latest, History history) {
+record TopicRows(
+        Exchange exchange,
+        MetadataImage image,
+        BrokerSettings settings,
+        TopicConfigs configs,
+        Latest latest,
+        History history) {
     private enum Sort {
         NAME,
         PARTITIONS,
@@ -60,7 +67,7 @@ record TopicRows(Exchange exchange, MetadataImage image, TopicConfigs configs, L
         for (Group group : latest.now().groups().values()) {
             if (mayDescribe(Resource.group(group.name()))) {
                 group.topics().keySet().forEach(topic -> readers.merge(topic, 1, Integer::sum));
-                GroupRows.deadLetterTopic(image, group)
+                GroupRows.deadLetterTopic(settings, image, group)
                         .ifPresent(topic -> queues.computeIfAbsent(topic, name -> new ArrayList<>())
                                 .add(group.name()));
             }

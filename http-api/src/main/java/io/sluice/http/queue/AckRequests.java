@@ -27,7 +27,6 @@ import io.sluice.log.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** Settles or renews the records of a lease or stream, on any node. */
@@ -44,7 +43,18 @@ final class AckRequests {
 
     CompletionStage<HttpResponse> acknowledge(Exchange exchange, ByteString bytes) {
         JsonBody body = JsonBody.parse(
-                exchange, bytes, "lease", "topic", "partition", "accept", "release", "reject", "renew", "delay");
+                exchange,
+                bytes,
+                "lease",
+                "topic",
+                "partition",
+                "accept",
+                "release",
+                "reject",
+                "renew",
+                "unused",
+                "abandon",
+                "delay");
         LeaseId lease = LeaseId.parse(body.text("lease"));
         Ack ack = ack(body);
         PartitionName partition = ack.partition();
@@ -58,8 +68,9 @@ final class AckRequests {
                     .withEntity(exchange.request().entity().getContentType(), bytes);
             return others.json(lease.node(), exchange.caller(), request).thenApply(Answers::json);
         }
-        Optional<Runnable> confirm = streams.window(lease.owner()).map(window -> window.acknowledging(ack));
+
         ShareKey key = new ShareKey(exchange.path("group"), topic.id(), partition.partition());
+        Runnable confirm = streams.acknowledging(lease.owner(), key, ack);
         return queues.ask(new ShareRequest.Acknowledge(key, lease.owner(), ack.ranges()))
                 .thenApplyAsync(
                         answer -> {
@@ -71,7 +82,7 @@ final class AckRequests {
                                                 ErrorProblems.sentence(Queues.explain(answer)))
                                         .asException();
                             }
-                            confirm.ifPresent(Runnable::run);
+                            confirm.run();
                             return Answers.json(Map.of(
                                     "offsets",
                                     ack.ranges().stream()

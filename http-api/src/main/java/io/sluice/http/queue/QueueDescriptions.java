@@ -15,6 +15,8 @@ import io.sluice.cluster.Node;
 import io.sluice.cluster.config.ConfigResolver;
 import io.sluice.cluster.config.GroupConfig;
 import io.sluice.cluster.config.GroupConfigs;
+import io.sluice.cluster.metadata.Marks;
+import io.sluice.cluster.metadata.QueueCreation;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.cluster.share.queue.Queues;
@@ -84,12 +86,7 @@ final class QueueDescriptions {
                 .put("deliveryLimit", config.intValue("share.delivery.count.limit"))
                 .put("backoffMs", config.intValue(GroupConfigs.BACKOFF))
                 .put("backoffMaxMs", config.intValue(GroupConfigs.MAX_BACKOFF));
-        String deadLetters = config.string(Redrive.TOPIC_SETTING);
-        if (deadLetters != null
-                && !deadLetters.isEmpty()
-                && caller.may(Operation.DESCRIBE, Resource.topic(deadLetters))) {
-            queue.put("deadLetterTopic", deadLetters);
-        }
+        queues.deadLetterTopic(caller.access(), group).ifPresent(topic -> queue.put("deadLetterTopic", topic));
         settings(caller, group, allConfigs).forEach(queue::putPOJO);
         Map<PartitionName, CompletableFuture<ShareResponse.Described>> answers = new TreeMap<>();
         described.initialized().forEach((id, partition) -> node.metadata()
@@ -123,7 +120,7 @@ final class QueueDescriptions {
         if (caller.may(Operation.DESCRIBE_CONFIGS, Resource.group(group))) {
             members.put(
                     "configs",
-                    all ? allConfigs(group) : new TreeMap<>(node.metadata().groupConfig(group)));
+                    all ? allConfigs(group) : Marks.without(node.metadata().groupConfig(group)));
         }
         caller.addOperations(Resource.group(group), members);
         return members;
@@ -133,7 +130,7 @@ final class QueueDescriptions {
     private List<Map<String, Object>> allConfigs(String group) {
         return new ConfigResolver(node.settings())
                 .group(node.metadata(), group).stream()
-                        .filter(config -> config.key().name().matches("(share|errors)\\..*"))
+                        .filter(config -> QueueCreation.isSetting(config.key().name()))
                         .map(ConfigJson::of)
                         .toList();
     }

@@ -62,7 +62,7 @@ final class QueueRoutes implements Routes {
         Right describe = Right.onGroup(Operation.DESCRIBE)
                 .and(Right.inHandler("DESCRIBE_CONFIGS for its settings; topics without DESCRIBE are left out"));
         Right configure = Right.onGroup(Operation.ALTER_CONFIGS)
-                .and(Right.inHandler("READ to create it; for dead letters, WRITE on their topic, READ on sources"));
+                .and(Right.inHandler("READ to create it; for dead letters, WRITE on their topic"));
         return List.of(
                 Endpoint.of(HttpMethods.GET, QUEUE, describe, descriptions::describe)
                         .with("configs"),
@@ -75,7 +75,7 @@ final class QueueRoutes implements Routes {
                 Endpoint.of(
                         HttpMethods.POST,
                         QUEUE + "/redrive",
-                        group.and(Right.inHandler("READ on the dead-letter topic; READ and WRITE on the source topic")),
+                        group.and(Right.inHandler("READ on the dead-letter topic and the source topic")),
                         withBody(redrive::redrive)));
     }
 

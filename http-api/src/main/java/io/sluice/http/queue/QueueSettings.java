@@ -18,10 +18,10 @@ import io.sluice.http.route.Answers;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.ErrorProblems;
 import io.sluice.http.route.Exchange;
+import io.sluice.http.route.JsonBody;
 import io.sluice.log.ErrorCode;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Changes the settings of a queue, and creates the queue if it is missing. */
@@ -43,11 +43,11 @@ final class QueueSettings {
     }
 
     CompletionStage<HttpResponse> change(Exchange exchange, ByteString bytes) {
-        Map<String, String> changes = GroupSettings.changes(exchange, bytes);
+        Map<String, String> changes = JsonBody.parse(exchange, bytes, "configs").texts("configs");
         queues.requireAvailable();
         Caller caller = exchange.caller();
         String group = exchange.path("group");
-        return new GroupSettings(node, queues)
+        return new GroupSettings(node)
                 .change(caller, group, changes)
                 .thenCompose(stored -> caller.may(Operation.DESCRIBE, Resource.group(group))
                         ? ErrorProblems.afterWrite(describe(caller, group))
@@ -65,25 +65,19 @@ final class QueueSettings {
 
     /** A change of no offsets creates an empty share group. As in Kafka's protocol, that needs READ. */
     private CompletionStage<EpochGroupDescribed> findOrCreate(Caller caller, String group) {
-        long untilMs = queues.timers().nowMs() + Queues.TIMEOUT_MS;
+
         var describe = new GroupRequest.DescribeEpochGroup(group, GroupType.SHARE);
-        return ask(describe, untilMs).thenCompose(found -> {
+        return ask(describe).thenCompose(found -> {
             if (found.error() != ErrorCode.GROUP_ID_NOT_FOUND || !caller.may(Operation.READ, Resource.group(group))) {
                 return completedFuture(found);
             }
-            return ask(new GroupRequest.AlterShareOffsets(group, Map.of()), untilMs)
-                    .thenCompose(created -> ask(describe, untilMs));
+            return ask(new GroupRequest.AlterShareOffsets(group, Map.of())).thenCompose(created -> ask(describe));
         });
     }
 
-    private <R extends GroupResponse> CompletionStage<R> ask(GroupRequest<R> request, long untilMs) {
-        return node.groupAccess().ask(request, Queues.TIMEOUT_MS).thenCompose(response -> {
-            if (!RETRIABLE.contains(response.error()) || queues.timers().nowMs() >= untilMs) {
-                return completedFuture(response);
-            }
-            CompletableFuture<Void> pause = new CompletableFuture<>();
-            queues.timers().after(Queues.RETRY_MS, () -> pause.complete(null));
-            return pause.thenCompose(over -> ask(request, untilMs));
-        });
+    private <R extends GroupResponse> CompletionStage<R> ask(GroupRequest<R> request) {
+        return queues.repeat(
+                () -> node.groupAccess().ask(request, Queues.TIMEOUT_MS),
+                response -> RETRIABLE.contains(response.error()));
     }
 }

@@ -14,10 +14,12 @@ import akka.japi.pf.PFBuilder;
 import akka.stream.SharedKillSwitch;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
+import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.security.acl.Operation;
+import io.sluice.cluster.share.queue.Ack;
 import io.sluice.cluster.share.queue.Deliveries;
 import io.sluice.cluster.share.queue.Queues;
 import io.sluice.cluster.share.queue.Worker;
@@ -34,7 +36,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -51,7 +52,9 @@ final class QueueStreams {
     private final Duration heartbeat;
     private final OriginRule origins;
     final SharedKillSwitch end;
-    private final Map<UUID, StreamWindow> windows = new ConcurrentHashMap<>();
+    private final Map<UUID, Open> open = new ConcurrentHashMap<>();
+
+    private record Open(Worker worker, StreamWindow window) {}
 
     /**
      * @param heartbeat how often an idle stream sends a comment
@@ -72,8 +75,14 @@ final class QueueStreams {
         this.origins = origins;
     }
 
-    Optional<StreamWindow> window(UUID owner) {
-        return Optional.ofNullable(windows.get(owner));
+    /** Call this before an acknowledgement is sent, and run the result once it is confirmed. */
+    Runnable acknowledging(UUID owner, ShareKey key, Ack ack) {
+        Open stream = open.get(owner);
+        if (stream == null) {
+            return () -> {};
+        }
+        stream.worker().acknowledged(key, ack);
+        return stream.window().acknowledging(ack);
     }
 
     CompletionStage<HttpResponse> stream(Exchange exchange) {
@@ -88,12 +97,12 @@ final class QueueStreams {
 
         Worker worker = queues.open(exchange.path("group"), topics, false, schemas.decoder(json.key(), json.value()));
         LeaseId lease = new LeaseId(worker.owner(), node.id());
-        windows.put(worker.owner(), window);
+        open.put(worker.owner(), new Open(worker, window));
         CompletableFuture<Void> over = new CompletableFuture<>();
         Runnable forget = exchange.peer().onClose(() -> over.complete(null));
         CompletableFuture<?> unused = over.thenRun(() -> {
             forget.run();
-            windows.remove(worker.owner());
+            open.remove(worker.owner());
             worker.close();
         });
         Source<ByteString, ?> events = deliveries(worker, window)

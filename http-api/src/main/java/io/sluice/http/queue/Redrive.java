@@ -3,141 +3,220 @@ package io.sluice.http.queue;
 
 import akka.http.javadsl.model.HttpResponse;
 import akka.util.ByteString;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sluice.actors.share.ShareKey;
+import io.sluice.actors.share.ShareRequest;
+import io.sluice.actors.share.ShareResponse;
 import io.sluice.actors.subscription.PartitionName;
+import io.sluice.actors.subscription.RangeReader;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
-import io.sluice.cluster.produce.Acks;
-import io.sluice.cluster.produce.ProduceRequest;
-import io.sluice.cluster.produce.ProducerRecord;
-import io.sluice.cluster.produce.RecordProducer;
-import io.sluice.cluster.produce.RecordResult;
-import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.cluster.share.queue.Queues;
 import io.sluice.http.record.PartitionFinder;
-import io.sluice.http.record.ProduceProblems;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.Json;
 import io.sluice.http.route.JsonBody;
 import io.sluice.http.route.Problem;
+import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
+import io.sluice.log.ErrorCode;
 import io.sluice.log.batch.Record;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
-/**
- * Sends a dead letter back by appending a copy to its source partition. A share partition cannot revive a single finished record. The headers of a dead letter are not trusted: the caller needs the
- * rights on the topic that they name.
- */
+/** Sends dead letters back: their queue delivers the original records again, and no other reader sees them twice. */
 final class Redrive {
-    static final String TOPIC_SETTING = "errors.deadletterqueue.topic.name";
+    /** The most dead letters of one request. */
+    private static final int MAX_LETTERS = 1000;
 
-    private static final String HEADERS = "__dlq.errors.";
+    private enum Outcome {
+        SENT,
+        DUPLICATE,
+        DELETED
+    }
 
     private final Queues queues;
     private final Node node;
-    private final RecordProducer producer;
 
     Redrive(Node node, Queues queues) {
         this.queues = queues;
         this.node = node;
-        this.producer = node.producer();
     }
 
     CompletionStage<HttpResponse> redrive(Exchange exchange, ByteString bytes) {
-        JsonBody body = JsonBody.parse(exchange, bytes, "partition", "offset");
+        JsonBody body = JsonBody.parse(exchange, bytes, "partition", "offset", "last", "validateOnly");
         int partition = (int) QueueRoutes.natural(body.node("partition"), "member partition", Integer.MAX_VALUE);
-        long offset = QueueRoutes.natural(body.node("offset"), "member offset", Long.MAX_VALUE);
+        long offset = QueueRoutes.natural(body.node("offset"), "member offset", Long.MAX_VALUE - 1);
         String group = exchange.path("group");
-        String topic = queues.config(group).string(TOPIC_SETTING);
-        if (topic == null || topic.isEmpty()) {
-            throw Problem.of(ProblemKind.UNKNOWN_TOPIC, "The group has no dead-letter topic (" + TOPIC_SETTING + ").")
-                    .asException();
+        String topic = queues.deadLetterTopic(group);
+        exchange.caller().require(Operation.READ, Resource.topic(topic));
+        Call call = new Call(exchange.caller(), group, new PartitionName(topic, partition), body.flag("validateOnly"));
+        return body.has("last")
+                ? call.range(offset, QueueRoutes.natural(body.node("last"), "member last", Long.MAX_VALUE - 1))
+                : call.one(offset);
+    }
+
+    /** One request. It reads one record at a time, but does not wait for each commit. */
+    private final class Call {
+        private final Caller caller;
+        private final String group;
+        private final PartitionName letters;
+        private final boolean validateOnly;
+        private final Map<PartitionName, RangeReader> readers = new HashMap<>();
+        private final Map<Long, CompletableFuture<Outcome>> outcomes = new TreeMap<>();
+
+        Call(Caller caller, String group, PartitionName letters, boolean validateOnly) {
+            this.caller = caller;
+            this.group = group;
+            this.letters = letters;
+            this.validateOnly = validateOnly;
         }
-        Caller caller = exchange.caller();
-        caller.requireQuota(QuotaType.PRODUCE);
-        caller.require(Operation.READ, Resource.topic(topic));
-        return read(queues.topic(topic), partition, offset).thenCompose(letter -> sendBack(caller, group, letter));
-    }
 
-    private CompletionStage<HttpResponse> sendBack(Caller caller, String group, Record letter) {
-        String name = header(letter, "topic");
-        if (!header(letter, "group").equals(group)
-                || !header(letter, "partition").matches("\\d{1,9}")
-                || !header(letter, "offset").matches("\\d{1,18}")) {
-            throw Problem.of(
-                            ProblemKind.REFUSED_RECORD,
-                            "The record is not a dead letter of the group " + Problem.quoted(group) + ".")
-                    .asException();
+        CompletionStage<HttpResponse> one(long offset) {
+            return read(letters, offset).thenCompose(found -> {
+                Record record = found.orElseThrow(() -> deleted(letters, offset, ""));
+                DeadLetter letter = DeadLetter.of(record, group).orElseThrow(() -> Problem.of(
+                                ProblemKind.REFUSED_RECORD,
+                                "The record is not a dead letter of the group " + Problem.quoted(group) + ".")
+                        .asException());
+                return send(letter)
+                        .thenCompose(sent -> outcomes.get(offset))
+                        .thenApply(outcome -> answer(letter, outcome));
+            });
         }
-        caller.require(Operation.READ, Resource.topic(name));
-        TopicInfo source = producer.writable(caller.access(), caller.action(), name);
-        int partition = Integer.parseInt(header(letter, "partition"));
-        CompletionStage<Record> original = letter.key() != null || letter.value() != null
-                ? CompletableFuture.completedFuture(letter)
-                : read(source, partition, Long.parseLong(header(letter, "offset")));
-        return original.thenCompose(record -> append(caller, source, partition, record));
-    }
 
-    private CompletionStage<HttpResponse> append(Caller caller, TopicInfo topic, int partition, Record record) {
-        List<Record.Header> headers = record.headers().stream()
-                .filter(header -> !header.key().startsWith(HEADERS))
-                .map(header -> new Record.Header(
-                        header.key(),
-                        header.value() == null ? null : header.value().duplicate()))
-                .toList();
-        ProducerRecord copy =
-                new ProducerRecord(partition, ProducerRecord.NOW, bytes(record.key()), bytes(record.value()), headers);
-        caller.charge(QuotaType.PRODUCE, copy.sizeMax());
-        ProduceRequest production = producer.prepare(topic, List.of(copy), null);
-        return ProduceProblems.afterWrite(production.send(Acks.ALL, Queues.TIMEOUT_MS))
-                .thenApply(nothing -> {
-                    RecordResult placed = production.results().get(0);
-                    if (placed.failure() != null) {
-                        throw placed.failure();
-                    }
-                    caller.changed("sent a dead letter back to " + topic.name() + "-" + partition + " at offset "
-                            + placed.offset());
-                    return Answers.json(Json.MAPPER
-                            .createObjectNode()
-                            .put("topic", topic.name())
-                            .put("partition", partition)
-                            .put("offset", placed.offset()));
-                });
-    }
-
-    private CompletionStage<Record> read(TopicInfo topic, int partition, long offset) {
-        PartitionFinder.info(topic, partition);
-        PartitionName name = new PartitionName(topic.name(), partition);
-        return node.subscriptions().reader(topic.id(), name).batchAt(offset).thenApply(batch -> batch.records().stream()
-                .filter(record -> record.offset() == offset)
-                .findFirst()
-                .orElseThrow(() -> Problem.of(
-                                ProblemKind.OFFSET_OUT_OF_RANGE,
-                                "The record at offset " + offset + " of " + name + " no longer exists.")
-                        .asException()));
-    }
-
-    private static String header(Record letter, String name) {
-        return letter.headers().stream()
-                .filter(header -> header.key().equals(HEADERS + name) && header.value() != null)
-                .map(header -> new String(bytes(header.value()), StandardCharsets.UTF_8))
-                .findFirst()
-                .orElse("");
-    }
-
-    private static byte[] bytes(ByteBuffer shared) {
-        if (shared == null) {
-            return null;
+        private HttpResponse answer(DeadLetter letter, Outcome outcome) {
+            if (outcome == Outcome.DELETED) {
+                throw deleted(
+                        letter.source(), letter.offset(), " Write the copy in the dead letter to that topic again.");
+            }
+            audit();
+            return Answers.json(Json.MAPPER
+                    .createObjectNode()
+                    .put("topic", letter.source().topic())
+                    .put("partition", letter.source().partition())
+                    .put("offset", letter.offset())
+                    .put("duplicate", outcome == Outcome.DUPLICATE));
         }
-        byte[] copy = new byte[shared.remaining()];
-        shared.get(shared.position(), copy);
-        return copy;
+
+        CompletionStage<HttpResponse> range(long first, long last) {
+            return scan(first, last, MAX_LETTERS).thenCompose(next -> CompletableFuture.allOf(
+                            outcomes.values().toArray(CompletableFuture<?>[]::new))
+                    .thenApply(all -> {
+                        ObjectNode answer = Json.MAPPER.createObjectNode().put("next", next);
+                        for (Outcome kind : Outcome.values()) {
+                            offsets(kind).forEach(answer.putArray(kind.name().toLowerCase(Locale.ROOT))::add);
+                        }
+                        audit();
+                        return Answers.json(answer);
+                    }));
+        }
+
+        /** Returns the first offset that it has not looked at. */
+        private CompletionStage<Long> scan(long offset, long last, int left) {
+            if (offset > last || left == 0) {
+                return CompletableFuture.completedFuture(offset);
+            }
+            return reader(letters)
+                    .batchAt(offset)
+                    .thenComposeAsync(
+                            batch -> {
+                                int index = batch.indexOf(offset);
+                                Record record = index < batch.records().size()
+                                        ? batch.records().get(index)
+                                        : null;
+                                long next = record == null ? batch.nextOffset() : record.offset() + 1;
+                                return Optional.ofNullable(record)
+                                        .filter(found -> found.offset() <= last)
+                                        .flatMap(found -> DeadLetter.of(found, group))
+                                        .map(this::send)
+                                        .orElse(CompletableFuture.completedFuture(null))
+                                        .thenCompose(sent -> scan(Math.min(next, last + 1), last, left - 1));
+                            },
+                            queues.timers());
+        }
+
+        /** Completes when the outcome is under way. */
+        private CompletionStage<Void> send(DeadLetter letter) {
+            PartitionName source = letter.source();
+            caller.require(Operation.READ, Resource.topic(source.topic()));
+            CompletionStage<Optional<Record>> original =
+                    node.metadata().topic(source.topic()).isEmpty()
+                            ? CompletableFuture.completedFuture(Optional.empty())
+                            : read(source, letter.offset());
+            return original.thenAccept(found -> outcomes.put(
+                    letter.copy().offset(),
+                    found.filter(letter::mayBeOf).isPresent()
+                            ? ask(letter)
+                            : CompletableFuture.completedFuture(Outcome.DELETED)));
+        }
+
+        private CompletableFuture<Outcome> ask(DeadLetter letter) {
+            ShareKey key = new ShareKey(
+                    group,
+                    queues.topic(letter.source().topic()).id(),
+                    letter.source().partition());
+            var request = new ShareRequest.Redrive(key, letter.offset(), letter.redrives(), validateOnly);
+            long offset = letter.copy().offset();
+            return queues.repeat(() -> queues.ask(request), ShareResponse::isRetriable)
+                    .thenApply(answer -> {
+                        if (answer.error() == ErrorCode.NONE || answer.error() == ErrorCode.INVALID_RECORD_STATE) {
+                            return answer.error() == ErrorCode.NONE && !answer.duplicate()
+                                    ? Outcome.SENT
+                                    : Outcome.DUPLICATE;
+                        }
+                        throw Problem.of(
+                                        ProblemKind.TIMED_OUT,
+                                        "The dead letter at offset " + offset + " may not have been sent back: "
+                                                + Objects.requireNonNullElse(answer.message(), answer.error() + ".")
+                                                + " It is safe to try again.")
+                                .asException();
+                    });
+        }
+
+        private Stream<Long> offsets(Outcome kind) {
+            return outcomes.keySet().stream()
+                    .filter(offset -> outcomes.get(offset).join() == kind);
+        }
+
+        private void audit() {
+            long sent = offsets(Outcome.SENT).count();
+            if (sent > 0 && !validateOnly) {
+                caller.changed("sent " + sent + " dead letters of " + letters + " back to the group " + group);
+            }
+        }
+
+        private CompletionStage<Optional<Record>> read(PartitionName partition, long offset) {
+            return reader(partition).batchAt(offset).thenApply(batch -> batch.records().stream()
+                    .skip(batch.indexOf(offset))
+                    .findFirst()
+                    .filter(record -> record.offset() == offset));
+        }
+
+        private RangeReader reader(PartitionName partition) {
+            return readers.computeIfAbsent(partition, name -> {
+                TopicInfo topic = queues.topic(name.topic());
+                PartitionFinder.info(topic, name.partition());
+                return node.subscriptions().reader(topic.id(), name);
+            });
+        }
+    }
+
+    private static ProblemException deleted(PartitionName partition, long offset, String advice) {
+        return Problem.of(
+                        ProblemKind.OFFSET_OUT_OF_RANGE,
+                        "The record at offset " + offset + " of " + partition + " no longer exists." + advice)
+                .asException();
     }
 }

@@ -142,4 +142,12 @@ public final class JsonBody {
         });
         return texts;
     }
+
+    /** False if the member is missing. */
+    public boolean flag(String member) {
+        if (has(member) && !node(member).isBoolean()) {
+            throw bad("The member " + member + " of the body must be true or false.");
+        }
+        return node(member).booleanValue();
+    }
 }

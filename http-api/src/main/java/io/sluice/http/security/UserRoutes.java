@@ -6,6 +6,7 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.util.ByteString;
 import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.metadata.Controller.UserChange;
+import io.sluice.cluster.security.LastAdministrator;
 import io.sluice.cluster.security.Principal;
 import io.sluice.cluster.security.ScramCredential;
 import io.sluice.cluster.security.ScramMechanism;
@@ -104,6 +105,10 @@ public record UserRoutes(HttpServices http) implements Routes {
         if (changes.isEmpty()) {
             throw Problem.of(ProblemKind.NOTHING_HERE, "There is no user " + Problem.quoted(user) + ".")
                     .asException();
+        }
+        if (LastAdministrator.isDeletedBy(
+                changes, exchange.caller().access().session(), http.node().security())) {
+            throw Problem.of(ProblemKind.FORBIDDEN, LastAdministrator.REFUSAL).asException();
         }
         return alter(exchange, changes, "deleted user " + user);
     }

@@ -138,8 +138,8 @@ final class SocketQueues {
             subscription.worker.interrupt();
         } else if (frame instanceof ClientFrame.Resume) {
             subscription.paused = false;
-        } else if (frame instanceof ClientFrame.Unsubscribe) {
-            subscriptions.remove(frame.id()).worker.close();
+        } else if (frame instanceof ClientFrame.Unsubscribe end) {
+            subscriptions.remove(frame.id()).worker.close(end.restUnused());
         } else {
             out.accept(new ServerFrame.Error(
                     frame.id(),

@@ -8,7 +8,7 @@ import io.sluice.cluster.Node;
 import io.sluice.cluster.config.ConfigResolver;
 import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.leadership.ReportedReplicas;
-import io.sluice.cluster.metadata.DefaultReplicas;
+import io.sluice.cluster.metadata.Marks;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
@@ -20,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 
 /** Topics as responses show them: maps and lists, in the order in which they are written. */
 final class TopicDescriptions {
@@ -71,9 +70,7 @@ final class TopicDescriptions {
                         .toList());
         Resource resource = Resource.topic(topic.name());
         if (caller.may(Operation.DESCRIBE_CONFIGS, resource)) {
-            description.put(
-                    "configs",
-                    allConfigs ? configs(image, topic) : new TreeMap<>(DefaultReplicas.unmarked(topic.configs())));
+            description.put("configs", allConfigs ? configs(image, topic) : Marks.without(topic.configs()));
         }
         caller.addOperations(resource, description);
         return description;

@@ -9,6 +9,7 @@ import io.sluice.http.testing.Web;
 import io.sluice.testing.NodeSettings;
 import io.sluice.testing.node.Nodes;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,25 @@ class HoldupsIT {
                             Web.json(web.get("/v1/cluster?totals=true"), 200).at("/totals/holdups"))
                     .hasToString("[{\"reader\":\"the queue \\\"billing\\\"\",\"topic\":\"jobs\",\"records\":1}]"));
             assertThat(web.metric("sluice.retention.held.records")).isOne();
+        }
+    }
+
+    @Test
+    void jobsThatAPurgeOvertakesAreCountedAndInTheVerdict(@TempDir Path data) throws Exception {
+        try (Web web = Web.start(data, Map.of("log.dirs", data.toString(), "sluice.group.lag.interval.ms", "100"))) {
+            Web.json(web.send("POST", "/v1/topics", "{\"name\":\"jobs\",\"partitions\":1}"), 201);
+            Web.json(web.send("POST", "/v1/queues/billing/lease", "{\"topics\":[\"jobs\"],\"wait\":0}"), 200);
+            Web.json(web.send("POST", "/v1/groups/audit/offsets", "{\"topic\":\"jobs\",\"to\":\"earliest\"}"), 200);
+            Web.json(web.send("POST", "/v1/topics/jobs/records", "[{\"value\":\"a\"},{\"value\":\"b\"}]"), 200);
+
+            Web.json(web.send("POST", "/v1/topics/jobs/purge", "{\"before\":\"latest\"}"), 200);
+
+            await().untilAsserted(() -> assertThat(
+                            Web.json(web.get("/v1/cluster?totals=true"), 200).findValuesAsText("text"))
+                    .containsExactlyInAnyOrder(
+                            "the queue \"billing\" has missed 2 deleted records of jobs",
+                            "the group \"audit\" has missed 2 deleted records of jobs"));
+            assertThat(web.metric("sluice.retention.missed.records")).isEqualTo(4);
         }
     }
 }

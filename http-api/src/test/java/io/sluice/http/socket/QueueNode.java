@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.actors.partition.FolderRemoval;
 import io.sluice.cluster.metadata.Controller;
+import io.sluice.http.route.Json;
 import io.sluice.http.socket.frame.FrameFormat;
 import io.sluice.http.testing.NodeScript;
 import io.sluice.http.testing.Web;
@@ -149,10 +150,11 @@ final class QueueNode implements BeforeAllCallback, AfterAllCallback {
         return new TestSocket(URI.create("ws://" + web.uri("/").getAuthority() + path + "?ticket=" + ticket), format);
     }
 
-    /** Creates a topic with records, and a group of the same name that starts at the first. */
+    /** Creates a topic with records, and a group of the same name that starts at the first and has no backoff. */
     void queue(String name, int records) throws Exception {
         Web.json(post("root", "/v1/topics", "{'name':'" + name + "','partitions':1}"), 201);
         configure(name, "share.auto.offset.reset", "earliest");
+        configure(name, "share.retry.backoff.ms", "0");
         if (records > 0) {
             produce(name, records);
         }
@@ -216,20 +218,18 @@ final class QueueNode implements BeforeAllCallback, AfterAllCallback {
 
     /** Rejects the first record of a queue, and waits for its dead letter. */
     void deadLetter(String name, boolean copy) throws Exception {
-        Web.json(
-                post(
-                        "root",
-                        "/v1/topics",
-                        "{'name':'dlq." + name
-                                + "','partitions':1,'configs':{'errors.deadletterqueue.group.enable':true}}"),
-                201);
-        configure(name, "errors.deadletterqueue.topic.name", "dlq." + name);
         configure(name, "errors.deadletterqueue.copy.record.enable", Boolean.toString(copy));
         Web.json(settle(lease(name, 1).get(0), "reject"), 200);
-        await().until(() -> get("/v1/topics/dlq." + name + "/partitions/0/records")
-                        .get("end")
-                        .asInt()
-                > 0);
+        awaitDeadLetters(name, 1);
+    }
+
+    JsonNode awaitDeadLetters(String group, int count) {
+        String path = "/v1/topics/dlq." + group + "/partitions/0/records?offset=0&limit=1000";
+        return await().until(
+                        () -> Json.MAPPER
+                                .readTree(web.send(request("root", path)).body())
+                                .path("records"),
+                        letters -> letters.size() >= count);
     }
 
     Stream<String> stream(String user, String name, int max) throws Exception {

@@ -54,7 +54,7 @@ class SocketDeliveryTest {
         // Then
         assertThat(session.recordCredit()).isEqualTo(2 + 7);
         assertThat(session.lackingCredit()).isZero();
-        session.onFrame(new ClientFrame.Unsubscribe("b"));
+        session.onFrame(new ClientFrame.Unsubscribe("b", false));
         assertThat(session.recordCredit()).isEqualTo(2);
     }
 

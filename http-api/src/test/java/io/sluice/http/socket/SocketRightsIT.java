@@ -100,21 +100,28 @@ class SocketRightsIT {
     }
 
     @Test
-    void deadLettersNeedTheRightsOnBothTopics() throws Exception {
-        String topic = "'errors.deadletterqueue.topic.name':'dlq.ida'";
-        String copy = "'errors.deadletterqueue.copy.record.enable':true";
+    void namingADeadLetterTopicNeedsTheRightToWriteIt() throws Exception {
+        String topic = "'errors.deadletterqueue.topic.name':'dlq.named'";
+        allow("ida", Operation.ALTER_CONFIGS, Resource.group("naming"));
+        Web.problem(NODE.patch("ida", "naming", topic), 403, "forbidden");
+
+        allow("ida", Operation.WRITE, Resource.topic("dlq.named"));
+
+        assertThat(NODE.patch("ida", "naming", topic).statusCode()).isEqualTo(204);
+    }
+
+    @Test
+    void deadLettersAreReadByExactlyThoseWhoMayReadTheirSource() throws Exception {
         NODE.queue("secret", 1);
-        allow("ida", Operation.ALTER_CONFIGS, Resource.group("secret"));
-        Web.problem(NODE.patch("ida", "secret", topic), 403, "forbidden");
-        allow("ida", Operation.ALL, Resource.topic("dlq.ida"));
-        assertThat(NODE.patch("ida", "secret", topic).statusCode()).isEqualTo(204);
-        assertThat(NODE.patch("ida", "secret", copy).body()).contains("READ on all topics");
-        NODE.lease("secret", 1);
-        assertThat(NODE.patch("ida", "secret", copy).body()).contains("READ on every topic that the group reads");
+        allow("ina", Operation.READ, Resource.topic("secret"));
+        allow("ivo", Operation.READ, Resource.topic("dlq.secret"));
 
-        allow("ida", Operation.READ, Resource.topic("secret"));
+        NODE.deadLetter("secret", true);
 
-        assertThat(NODE.patch("ida", "secret", copy).statusCode()).isEqualTo(204);
+        String path = "/v1/topics/dlq.secret/partitions/0/records?offset=0";
+        assertThat(Web.json(NODE.web.send(NODE.request("ina", path)), 200).toString())
+                .contains("job 0");
+        Web.problem(NODE.web.send(NODE.request("ivo", path)), 403, "forbidden");
     }
 
     @Test
@@ -296,12 +303,11 @@ class SocketRightsIT {
     void aRedriveNeedsEachOfItsRights() throws Exception {
         NODE.queue("back", 1);
         NODE.deadLetter("back", true);
-        List<Resource> needed = List.of(
-                Resource.group("back"), Resource.topic("dlq.back"), Resource.topic("back"), Resource.topic("back"));
+        List<Resource> needed = List.of(Resource.group("back"), Resource.topic("back"));
         for (int missing = 0; missing <= needed.size(); missing++) {
             for (int i = 0; i < needed.size(); i++) {
                 if (i != missing) {
-                    allow("kim" + missing, i == 3 ? Operation.WRITE : Operation.READ, needed.get(i));
+                    allow("kim" + missing, Operation.READ, needed.get(i));
                 }
             }
 

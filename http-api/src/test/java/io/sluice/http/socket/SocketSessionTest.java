@@ -78,7 +78,7 @@ class SocketSessionTest {
                 new ClientFrame.Seek("a", AT_5),
                 new ClientFrame.Pause("a"),
                 new ClientFrame.Resume("a"),
-                new ClientFrame.Unsubscribe("a"))) {
+                new ClientFrame.Unsubscribe("a", false))) {
             // When
             effects.clear();
             session.onFrame(frame);

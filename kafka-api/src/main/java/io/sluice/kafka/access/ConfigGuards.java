@@ -13,7 +13,6 @@ import io.sluice.log.ErrorCode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
 import org.apache.kafka.common.message.AlterConfigsResponseData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
@@ -40,9 +39,8 @@ final class ConfigGuards {
                 DescribeConfigsResponseData::results);
     }
 
-    static CompletableFuture<Verdict<AlterConfigsResponseData>> alter(
-            Node node, Check check, AlterConfigsRequestData request) {
-        return Verdict.eachAsync(
+    static Verdict<AlterConfigsResponseData> alter(Node node, Check check, AlterConfigsRequestData request) {
+        return Verdict.each(
                 request.resources(),
                 item -> {
                     Map<String, String> values = new HashMap<>();
@@ -57,9 +55,9 @@ final class ConfigGuards {
                 AlterConfigsResponseData::responses);
     }
 
-    static CompletableFuture<Verdict<IncrementalAlterConfigsResponseData>> alterIncrementally(
+    static Verdict<IncrementalAlterConfigsResponseData> alterIncrementally(
             Node node, Check check, IncrementalAlterConfigsRequestData request) {
-        return Verdict.eachAsync(
+        return Verdict.each(
                 request.resources(),
                 item -> {
                     Map<String, String> values = new HashMap<>();
@@ -79,21 +77,17 @@ final class ConfigGuards {
                 check.cluster(DESCRIBE_CONFIGS), (response, denial) -> response.setErrorCode(denial.code()));
     }
 
-    private static CompletableFuture<Optional<Denial>> change(
-            Node node, Check check, Resource resource, Map<String, String> values) {
+    private static Optional<Denial> change(Node node, Check check, Resource resource, Map<String, String> values) {
         Optional<Denial> denial = check.on(ALTER_CONFIGS, resource);
         if (resource.type() == ResourceType.TOPIC
                 && node.internalTopics().namesOwner(resource.name(), values.keySet())) {
             denial = denial.or(() -> check.cluster(ALTER_CONFIGS));
         }
-        if (denial.isPresent() || resource.type() != ResourceType.GROUP) {
-            return CompletableFuture.completedFuture(denial);
-        }
-        return new DeadLetterRights(node, check.access(), check.api())
-                .check(resource.name(), values)
-                .thenApply(outcome -> outcome.error() == ErrorCode.NONE
-                        ? Optional.empty()
-                        : Optional.of(new Denial(outcome.error().code(), outcome.message())));
+        return denial.isPresent()
+                        || resource.type() != ResourceType.GROUP
+                        || DeadLetterRights.allow(check.access(), check.api(), values)
+                ? denial
+                : Optional.of(new Denial(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code(), DeadLetterRights.DENIAL));
     }
 
     private static Resource resource(byte type, String name) {

@@ -2,14 +2,12 @@
 package io.sluice.kafka.access;
 
 import io.sluice.cluster.Node;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /** Decides on a decoded request before its handler runs, and removes from it the items that are denied. */
 interface Guard<Q extends ApiMessage, R extends ApiMessage> {
-    /** The result is complete at once, unless the guard has to ask another node. */
-    CompletableFuture<Verdict<R>> decide(Node node, Check check, Q request);
+    Verdict<R> decide(Node node, Check check, Q request);
 
     /** This is not part of {@link ApiRule}, so that a broker without an authorizer loads the guards only when it needs one. */
     static Guard<?, ?> of(ApiRule rule) {
@@ -22,8 +20,8 @@ interface Guard<Q extends ApiMessage, R extends ApiMessage> {
             case CREATE_PARTITIONS -> guard(TopicGuards::createPartitions);
             case DESCRIBE_PRODUCERS -> guard(TopicGuards::describeProducers);
             case DESCRIBE_CONFIGS -> guard(ConfigGuards::describe);
-            case ALTER_CONFIGS -> asking(ConfigGuards::alter);
-            case INCREMENTAL_ALTER_CONFIGS -> asking(ConfigGuards::alterIncrementally);
+            case ALTER_CONFIGS -> withNode(ConfigGuards::alter);
+            case INCREMENTAL_ALTER_CONFIGS -> withNode(ConfigGuards::alterIncrementally);
             case LIST_CONFIG_RESOURCES -> guard(ConfigGuards::listResources);
             case OFFSET_COMMIT -> guard(OffsetGuards::commit);
             case OFFSET_FETCH -> guard(OffsetGuards::fetch);
@@ -75,10 +73,10 @@ interface Guard<Q extends ApiMessage, R extends ApiMessage> {
 
     private static <Q extends ApiMessage, R extends ApiMessage> Guard<Q, R> guard(
             BiFunction<Check, Q, Verdict<R>> rule) {
-        return (node, check, request) -> CompletableFuture.completedFuture(rule.apply(check, request));
+        return (node, check, request) -> rule.apply(check, request);
     }
 
-    private static <Q extends ApiMessage, R extends ApiMessage> Guard<Q, R> asking(Guard<Q, R> guard) {
+    private static <Q extends ApiMessage, R extends ApiMessage> Guard<Q, R> withNode(Guard<Q, R> guard) {
         return guard;
     }
 }

@@ -7,7 +7,6 @@ import io.sluice.cluster.Node;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.RequestContext;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -17,7 +16,7 @@ record GuardedHandler<Q extends ApiMessage, R extends ApiMessage>(ApiRule rule, 
         implements ApiHandler<Q, R> {
     /**
      * These guards apply to every client. Whoever leads an engine's group or sends its assignment receives the requests
-     * of the workers, with their token. The other requests would lock the workers out.
+     * of the workers, with their token. The other requests would lock the workers out, or change their progress.
      */
     private static final Set<ApiRule> PROTECT_ENGINES = Set.of(
             ApiRule.JOIN_GROUP,
@@ -26,6 +25,9 @@ record GuardedHandler<Q extends ApiMessage, R extends ApiMessage>(ApiRule rule, 
             ApiRule.CONSUMER_GROUP_HEARTBEAT,
             ApiRule.SHARE_GROUP_HEARTBEAT,
             ApiRule.STREAMS_GROUP_HEARTBEAT,
+            ApiRule.OFFSET_COMMIT,
+            ApiRule.OFFSET_DELETE,
+            ApiRule.DELETE_GROUPS,
             ApiRule.INIT_PRODUCER_ID);
 
     @Override
@@ -36,14 +38,7 @@ record GuardedHandler<Q extends ApiMessage, R extends ApiMessage>(ApiRule rule, 
         }
         ApiMessageType type = ApiMessageType.fromApiKey(rule.key);
         var check = new Check(context.access(), type.name, context.apiVersion(), node.metadata());
-        CompletableFuture<Verdict<R>> verdict = ((Guard<Q, R>) Guard.of(rule)).decide(node, check, request);
-        return verdict.isDone()
-                ? serve(context, request, verdict.join())
-                : verdict.thenComposeAsync(decided -> serve(context, request, decided), context.eventLoop());
-    }
-
-    @SuppressWarnings("unchecked") // the response has the API key of the handler
-    private CompletionStage<R> serve(RequestContext context, Q request, Verdict<R> verdict) {
+        Verdict<R> verdict = ((Guard<Q, R>) Guard.of(rule)).decide(node, check, request);
         if (!verdict.runsHandler()) {
             return completedFuture(
                     verdict.applyTo((R) ApiMessageType.fromApiKey(rule.key).newResponse()));

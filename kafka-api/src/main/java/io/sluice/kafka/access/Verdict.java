@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -58,19 +57,6 @@ record Verdict<R>(boolean runsHandler, List<Consumer<R>> edits) {
         return anyDenied
                 ? new Verdict<>(!items.isEmpty(), List.of(response -> merge(refusals, answers.apply(response))))
                 : pass();
-    }
-
-    /** Like {@link #each}, for checks that complete later. */
-    static <I, A, R> CompletableFuture<Verdict<R>> eachAsync(
-            Collection<I> items,
-            Function<I, CompletableFuture<Optional<Denial>>> check,
-            BiFunction<I, Denial, A> answer,
-            Function<R, Collection<A>> answers) {
-        List<CompletableFuture<Optional<Denial>>> checks =
-                items.stream().map(check).toList();
-        Iterator<CompletableFuture<Optional<Denial>>> next = checks.iterator();
-        return CompletableFuture.allOf(checks.toArray(CompletableFuture<?>[]::new))
-                .thenApply(done -> each(items, item -> next.next().join(), answer, answers));
     }
 
     private static <A> void merge(List<Optional<A>> refusals, Collection<A> answers) {

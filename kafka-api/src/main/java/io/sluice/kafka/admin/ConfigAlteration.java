@@ -16,6 +16,7 @@ import io.sluice.cluster.metadata.LossReport;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.TopicNames;
+import io.sluice.cluster.notice.Notice;
 import io.sluice.cluster.retention.Holdup;
 import io.sluice.cluster.scrub.ScrubService;
 import io.sluice.kafka.api.ConfigResourceType;
@@ -114,6 +115,7 @@ final class ConfigAlteration {
                 || op.key().equals(DescribeConfigsHandler.DISK_FULL)
                 || op.key().equals(LossReport.KEY)
                 || op.key().equals(Holdup.KEY)
+                || op.key().equals(Notice.KEY)
                 || op.key().equals(ScrubService.DAMAGED_RANGES)
                 || (op.value() == null
                         && ConfigCatalog.BROKER.find(op.key()).isPresent()

@@ -10,6 +10,8 @@ import io.sluice.cluster.metadata.LossReport;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.TopicNames;
+import io.sluice.cluster.notice.Notice;
+import io.sluice.cluster.notice.Notices;
 import io.sluice.cluster.retention.DefaultRetention;
 import io.sluice.cluster.retention.Holdup;
 import io.sluice.cluster.scrub.ScrubService;
@@ -127,6 +129,7 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
                 LossReport.text(node.metadata().possibleLosses()));
         node.findService(DefaultRetention.class)
                 .ifPresent(retention -> addFact(resource, result, Holdup.KEY, Holdup.text(retention.holdups(access))));
+        addFact(resource, result, Notice.KEY, Notice.text(Notices.of(node, access)));
         node.findService(ScrubService.class)
                 .map(ScrubService::damagedRanges)
                 .filter(ranges -> ranges > 0)

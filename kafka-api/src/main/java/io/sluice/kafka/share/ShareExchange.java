@@ -99,6 +99,8 @@ final class ShareExchange {
                 }
             }));
             session.partitions.submit(request, response::complete);
+            session.holdings.acknowledged(key, request.acknowledgements());
+            session.endTurn();
         } catch (IllegalArgumentException invalid) {
             outcome.acknowledged = new ShareResponse.Done(ErrorCode.INVALID_REQUEST, invalid.getMessage());
         }

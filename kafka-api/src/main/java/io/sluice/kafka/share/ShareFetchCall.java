@@ -3,6 +3,7 @@ package io.sluice.kafka.share;
 
 import io.netty.util.concurrent.ScheduledFuture;
 import io.sluice.actors.share.ShareKey;
+import io.sluice.actors.share.Suspect;
 import io.sluice.actors.share.core.Demand;
 import io.sluice.actors.share.leader.Fetched;
 import io.sluice.actors.share.leader.ShareHandle;
@@ -19,6 +20,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -52,6 +55,10 @@ final class ShareFetchCall {
     private int bytes;
     private boolean due;
     private boolean gone;
+
+    /** Whether a suspect waits for the member's turn, or for the session to hold nothing. Only the next fetch looks again. */
+    private boolean passedSuspect;
+
     private ScheduledFuture<?> deadline;
 
     /** Set by whoever ends the current wait; null if there is none. */
@@ -85,11 +92,7 @@ final class ShareFetchCall {
 
     /** Ends the wait for records, from any thread. */
     void cancel() {
-        try {
-            context.eventLoop().execute(reply.guarded(this::stopWaiting));
-        } catch (RejectedExecutionException closing) {
-            // The listener has stopped. The locks of the session expire.
-        }
+        onEventLoop(this::stopWaiting);
     }
 
     private void askAll() {
@@ -118,21 +121,46 @@ final class ShareFetchCall {
     }
 
     private void askNext(Iterator<ShareKey> keys) {
-        while (keys.hasNext() && wantsMore()) {
+        while (keys.hasNext() && wantsMore() && exchange.session.holdings.waitMs() == 0) {
             ShareKey key = keys.next();
             ShareHandle handle = exchange.session.partitions.open(key);
             if (handle.refusal() != null) {
                 take(key, handle, handle.refusal());
             } else if (handle.hasRecords()) {
-                handle.fetch(demand(), takeAnd(key, handle, () -> askNext(keys)));
+                handle.fetch(demand(false), takeAnd(key, handle, fetched -> {
+                    if (fetched.suspect() == Suspect.WAITS) {
+                        askForSuspect(key, handle, () -> askNext(keys));
+                    } else {
+                        askNext(keys);
+                    }
+                }));
                 return;
             }
         }
-        if (due || open.isEmpty() || !wantsMore()) {
+        if (due || (open.isEmpty() && !passedSuspect) || !wantsMore()) {
             answer();
         } else {
             await();
         }
+    }
+
+    private void askForSuspect(ShareKey key, ShareHandle handle, Runnable next) {
+        ShareSession session = exchange.session;
+        CompletionStage<Boolean> turn = session.holdings.takesSuspects()
+                ? session.takeTurn(exchange.lockMs)
+                : CompletableFuture.completedFuture(false);
+        turn.thenAccept(granted -> onEventLoop(() -> {
+            if (granted) {
+                handle.fetch(demand(true), takeAnd(key, handle, fetched -> {
+                    session.endTurn();
+                    next.run();
+                }));
+            } else {
+                passedSuspect = true;
+                open.remove(key);
+                next.run();
+            }
+        }));
     }
 
     private boolean wantsMore() {
@@ -142,7 +170,7 @@ final class ShareFetchCall {
                 && !exchange.session.isClosed();
     }
 
-    private Demand demand() {
+    private Demand demand(boolean takesSuspects) {
         return new Demand(
                 exchange.session.owner,
                 limits.maxRecords() - records,
@@ -150,25 +178,36 @@ final class ShareFetchCall {
                 bytes == 0,
                 limits.wholeBatches(),
                 exchange.lockMs,
-                limits.batchSize());
+                limits.batchSize(),
+                takesSuspects);
     }
 
     /** Brings the reply of a partition to the event loop. */
-    private Consumer<Fetched> takeAnd(ShareKey key, ShareHandle handle, Runnable next) {
+    private Consumer<Fetched> takeAnd(ShareKey key, ShareHandle handle, Consumer<Fetched> next) {
         return fetched -> {
-            try {
-                context.eventLoop().execute(reply.guarded(() -> {
-                    take(key, handle, fetched);
-                    next.run();
-                }));
-            } catch (RejectedExecutionException closing) {
+            boolean accepted = onEventLoop(() -> {
+                take(key, handle, fetched);
+                next.accept(fetched);
+            });
+            if (!accepted) {
                 fetched.releaseSlices();
             }
         };
     }
 
+    /** False if the listener has stopped. The locks of the session then expire. */
+    private boolean onEventLoop(Runnable task) {
+        try {
+            context.eventLoop().execute(reply.guarded(task));
+            return true;
+        } catch (RejectedExecutionException closing) {
+            return false;
+        }
+    }
+
     private void take(ShareKey key, ShareHandle handle, Fetched fetched) {
         boolean acquired = !fetched.ranges().isEmpty();
+        exchange.session.holdings.acquired(key, fetched.ranges(), fetched.suspect(), exchange.lockMs);
         if (acquired && !exchange.session.hold(key)) {
             fetched.releaseSlices();
             exchange.session.undo(key, fetched.ranges());
@@ -192,9 +231,12 @@ final class ShareFetchCall {
             deadline = context.eventLoop()
                     .schedule(reply.guarded(this::stopWaiting), limits.maxWaitMs(), TimeUnit.MILLISECONDS);
         }
+        if (exchange.session.holdings.waitMs() > 0) {
+            return;
+        }
         Map<ShareKey, Long> available = availableBytes();
         long missing = missingBytes(available);
-        Demand demand = missing > 0 ? Demand.NOTHING : demand();
+        Demand demand = missing > 0 ? Demand.NOTHING : demand(false);
         for (ShareKey key : open) {
             ShareHandle handle = exchange.session.partitions.open(key);
             // The sum cannot be reached before one partition has gained its share of what is missing.
@@ -203,7 +245,10 @@ final class ShareFetchCall {
             if (handle.await(
                     this,
                     new ShareHandle.Waiter(
-                            demand, minBytes, () -> !wait.getAndSet(true), takeAnd(key, handle, this::resume)))) {
+                            demand,
+                            minBytes,
+                            () -> !wait.getAndSet(true),
+                            takeAnd(key, handle, fetched -> resume())))) {
                 awaited.add(handle);
             }
         }

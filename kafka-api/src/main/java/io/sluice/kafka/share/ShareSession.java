@@ -4,14 +4,18 @@ package io.sluice.kafka.share;
 import io.sluice.actors.share.AcquiredRange;
 import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareRequest;
+import io.sluice.actors.share.core.Holdings;
 import io.sluice.actors.share.leader.SharePartitions;
 import io.sluice.cluster.security.Principal;
+import io.sluice.cluster.share.ShareGroups;
+import io.sluice.cluster.share.SuspectTurns;
 import io.sluice.log.ErrorCode;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
 
 /**
  * What a share consumer fetches from this broker. Locks belong to the session and not to the member, so the end of an old session never releases what its
@@ -28,16 +32,22 @@ final class ShareSession {
     /** The open sessions of the connection that opened this one. */
     final Set<ShareSession> siblings;
 
+    final Holdings holdings;
+
+    private final SuspectTurns turns;
     private final Set<ShareKey> fetched = new LinkedHashSet<>();
     private final Set<ShareKey> holding = new HashSet<>();
     private final Set<ShareFetchCall> unanswered = new HashSet<>();
     private int nextEpoch = 1;
     private boolean closed;
+    private boolean hasTurn;
 
-    ShareSession(Id id, UUID owner, SharePartitions partitions, Set<ShareSession> siblings) {
+    ShareSession(Id id, UUID owner, ShareGroups groups, Set<ShareSession> siblings) {
         this.id = id;
         this.owner = owner;
-        this.partitions = partitions;
+        this.partitions = groups.partitions();
+        this.turns = groups.turns();
+        this.holdings = partitions.newHoldings();
         this.siblings = siblings;
     }
 
@@ -93,6 +103,25 @@ final class ShareSession {
     void undo(ShareKey key, List<AcquiredRange> ranges) {
         if (!ranges.isEmpty()) {
             partitions.submit(new ShareRequest.Undo(key, owner, ranges), undone -> {});
+            holdings.returned(key, ranges);
+        }
+    }
+
+    /** Whether the member may get a suspect from this node. It then gets none from others until {@link #endTurn}. */
+    CompletionStage<Boolean> takeTurn(int lockMs) {
+        return turns.take(id.group(), id.member(), owner, lockMs).thenApply(this::noteTurn);
+    }
+
+    private synchronized boolean noteTurn(boolean granted) {
+        hasTurn |= granted;
+        return granted;
+    }
+
+    /** Gives the turn back, once the session holds nothing. */
+    synchronized void endTurn() {
+        if (hasTurn && holdings.isEmpty()) {
+            hasTurn = false;
+            turns.take(id.group(), id.member(), owner, 0);
         }
     }
 
@@ -116,7 +145,7 @@ final class ShareSession {
     /** Waits for the fetches in progress, because only they know whether their records were sent. */
     private void releaseIfOver() {
         if (closed && unanswered.isEmpty()) {
-            holding.forEach(key -> partitions.submit(new ShareRequest.Release(key, owner), released -> {}));
+            holding.forEach(key -> partitions.submit(new ShareRequest.Release(key, owner, false), released -> {}));
             holding.clear();
         }
     }

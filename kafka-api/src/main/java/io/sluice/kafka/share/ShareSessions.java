@@ -73,8 +73,8 @@ final class ShareSessions {
                     "The broker already has " + maxSessions + " share sessions (" + LIMIT + ").");
         }
         OfConnection connection = context.connection().states().of(this, OfConnection::new);
-        ShareSession session = new ShareSession(
-                id, UUID.randomUUID(), node.service(ShareGroups.class).partitions(), connection.opened);
+        ShareSession session =
+                new ShareSession(id, UUID.randomUUID(), node.service(ShareGroups.class), connection.opened);
         connection.opened.add(session);
         sessions.put(id, session);
         return session;

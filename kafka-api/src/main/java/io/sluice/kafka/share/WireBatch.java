@@ -34,7 +34,9 @@ record WireBatch(long first, long last, ByteBuffer types) {
         for (int to = 1; to <= types.limit(); to++) {
             if (to == types.limit() || types.get(to) != types.get(from)) {
                 Acknowledgement.Type type = Acknowledgement.Type.of(types.get(from));
-                if (type == Acknowledgement.Type.RENEW && !renewing) {
+                if (type.code() > Acknowledgement.Type.RENEW.code()) {
+                    throw new IllegalArgumentException("unknown acknowledgement type " + type.code());
+                } else if (type == Acknowledgement.Type.RENEW && !renewing) {
                     throw new IllegalArgumentException("A request that renews locks must set IsRenewAck.");
                 } else if (parsed.size() == maxRanges) {
                     throw new IllegalArgumentException(

@@ -4,6 +4,7 @@ package io.sluice.kafka.user;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.Controller.Outcome;
 import io.sluice.cluster.metadata.Controller.UserChange;
+import io.sluice.cluster.security.LastAdministrator;
 import io.sluice.cluster.security.ScramCredential;
 import io.sluice.cluster.security.ScramMechanism;
 import io.sluice.cluster.security.Secret;
@@ -57,6 +58,11 @@ final class AlterUserScramCredentialsHandler
         request.upsertions().stream()
                 .filter(one -> succeeded(outcomes.get(one.name())))
                 .forEach(one -> changes.add(UserChange.set(one.name(), credential(one))));
+        if (LastAdministrator.isDeletedBy(changes, context.session(), node.security())) {
+            String own = context.session().principal().name();
+            changes.removeIf(change -> change.user().equals(own));
+            outcomes.put(own, new Outcome(ErrorCode.POLICY_VIOLATION, LastAdministrator.REFUSAL));
+        }
         return node.controller().alterUsers(changes).thenApply(decided -> {
             for (int i = 0; i < changes.size(); i++) {
                 outcomes.put(changes.get(i).user(), decided.get(i));

@@ -18,6 +18,7 @@ import io.sluice.cluster.security.acl.Access;
 import io.sluice.cluster.security.acl.Acl;
 import io.sluice.cluster.security.acl.AclIndex;
 import io.sluice.cluster.security.acl.Authorizer;
+import io.sluice.cluster.security.acl.DeadLetterSources;
 import io.sluice.cluster.security.acl.EngineRights;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
@@ -63,6 +64,7 @@ class GuardsTest {
                 session,
                 new Authorizer(true, Set.of(), false, () -> index),
                 new EngineRights(session.identity(), node::metadata),
+                new DeadLetterSources(node::metadata),
                 new AuditLog(new SimpleMeterRegistry(), InstantSource.system()));
         return new Check(access, "test", (short) version, node.image);
     }
@@ -120,7 +122,7 @@ class GuardsTest {
                 Acl.allow(ALICE, WRITE, Resource.topic("*")),
                 Acl.deny(ALICE, WRITE, Resource.topic("dlq.other")));
 
-        assertThat(ConfigGuards.alterIncrementally(node, check, request).join().runsHandler())
+        assertThat(ConfigGuards.alterIncrementally(node, check, request).runsHandler())
                 .isEqualTo(allowed);
     }
 

@@ -125,7 +125,7 @@ class ShareClusterIT {
 
     private List<AcquiredRange> acquire(int records) {
         ask(new ShareRequest.Await(queue.key()));
-        return ask(new ShareRequest.Acquire(queue.key(), OWNER, records, Integer.MAX_VALUE, 0))
+        return ask(new ShareRequest.Acquire(queue.key(), OWNER, records, Integer.MAX_VALUE, 0, true))
                 .ranges();
     }
 

@@ -89,8 +89,8 @@ class ShareLimitsIT {
     void eachLimitNamesItsSettingAndIsCounted() throws Exception {
         ShareAccess access = cluster.member(1).node().service(ShareGroups.class).access();
         var waiting = access.ask(new ShareRequest.Await(queue.key()), 90_000);
-        var other =
-                new ShareRequest.Acquire(new ShareKey("other", queue.key().topicId(), 0), UUID.randomUUID(), 1, 1, 0);
+        var other = new ShareRequest.Acquire(
+                new ShareKey("other", queue.key().topicId(), 0), UUID.randomUUID(), 1, 1, 0, true);
 
         try (RawSession bob = queue.session("bob")) {
             var refused = bob.send(bob.request(1).setMaxWaitMs(1));
@@ -164,31 +164,38 @@ class ShareLimitsIT {
     }
 
     @Test
-    void deadLettersNeedReadOnTheTopicsOfTheGroup() throws Exception {
-        queue.with("errors.deadletterqueue.topic.name", queue.deadLetterTopic());
+    void readingDeadLettersNeedsReadOnTheirSource() throws Exception {
+        ann.acknowledge(0, 0, Acknowledgement.Type.REJECT);
+        await().until(() -> cluster.member(1).metric("sluice.share.dead.letters") == 1);
+        assertThat(queue.deadLetters()).hasSize(1);
         var denied = new AccessControlEntry("User:*", "*", AclOperation.READ, AclPermissionType.DENY);
         var topic = new ResourcePattern(ResourceType.TOPIC, queue.name, PatternType.LITERAL);
 
         admin.createAcls(List.of(new AclBinding(topic, denied))).all().get();
 
-        assertThatThrownBy(() -> queue.with("errors.deadletterqueue.copy.record.enable", " TRUE"))
-                .hasCauseInstanceOf(TopicAuthorizationException.class);
-        assertThatThrownBy(() -> queue.with("errors.deadletterqueue.topic.name", "dlq.other"))
-                .hasCauseInstanceOf(TopicAuthorizationException.class);
-        queue.with("errors.deadletterqueue.topic.name", "");
+        assertThatThrownBy(queue::deadLetters).isInstanceOf(TopicAuthorizationException.class);
     }
 
     @Test
     void pendingDeadLettersAreWrittenAfterARestartWithoutAConsumer() throws Exception {
-        queue.withDeadLetters();
+        // The usual name is taken, and the other one collides.
+        cluster.create(
+                new NewTopic(queue.deadLetterTopic(), 1, (short) 1).configs(Map.of("cleanup.policy", "compact")));
+        String obstacle = cluster.member(1)
+                .node()
+                .service(ShareGroups.class)
+                .queues()
+                .deadLetterTopic(queue.name)
+                .replace('.', '_');
+        cluster.create(new NewTopic(obstacle, 1, (short) 1));
         ann.acknowledge(0, 0, Acknowledgement.Type.REJECT);
+        await().until(() -> cluster.member(1).metric("sluice.share.dead.letter.retries") > 1);
         admin.close();
         cluster.member(1).stop();
         cluster.member(1).start();
         admin = cluster.admin();
 
-        cluster.create(new NewTopic(queue.deadLetterTopic(), 1, (short) 1)
-                .configs(Map.of("errors.deadletterqueue.group.enable", "true")));
+        admin.deleteTopics(List.of(obstacle)).all().get();
 
         await().until(() -> cluster.member(1).metric("sluice.share.dead.letters") == 1);
     }

@@ -71,12 +71,12 @@ final class WorkQueue {
         return new ShareKey(name, TopicIds.of(id), 0);
     }
 
-    /** Sets the start offsets, which also creates the group. */
+    /** Sets the start offsets, which also creates the group, and turns its backoff off. */
     WorkQueue from(long offset) throws Exception {
         Map<TopicPartition, Long> offsets = new HashMap<>();
         IntStream.range(0, partitions).forEach(partition -> offsets.put(new TopicPartition(name, partition), offset));
         admin.alterShareGroupOffsets(name, offsets).all().get();
-        return this;
+        return with("share.retry.backoff.ms", "0");
     }
 
     /** Changes a setting of the group, and waits until all nodes know it. */

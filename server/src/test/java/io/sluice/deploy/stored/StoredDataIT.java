@@ -10,8 +10,10 @@ import io.sluice.actors.replication.ReplicaSet;
 import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.share.ShareResponse;
+import io.sluice.actors.subscription.RecordDecoder;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.DefaultReplicas;
+import io.sluice.cluster.metadata.Marks;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.security.DerivedLogins;
 import io.sluice.cluster.security.EngineResources;
@@ -203,6 +205,42 @@ class StoredDataIT {
             assertThat(described.delays()).isEqualTo(new ShareResponse.Delays(1, dueMs, false, 1, 2));
             assertThat(queues.config("workers").intValue("share.retry.backoff.ms"))
                     .isEqualTo(60_000);
+        }
+    }
+
+    /** Of the jobs 0 to 2, the first was sent back and done, and the second was sent back. Then "late" was created and got job 3. */
+    @Test
+    void storedRedrivesAndTheStartOfANewQueueAreKept(@TempDir Path data) throws Exception {
+        StoredVersion.unpack("version-2-redrives", data);
+
+        try (SluiceBroker broker = start(data)) {
+            var node = broker.broker().node();
+            var queues = node.service(QueueService.class).queues();
+            var again = new ShareRequest.Redrive(
+                    new ShareKey(
+                            "workers",
+                            node.metadata().topic("jobs").orElseThrow().id(),
+                            0),
+                    0,
+                    0,
+                    false);
+
+            assertThat(await().until(() -> queues.ask(again).get(), answer -> !answer.isRetriable())
+                            .duplicate())
+                    .isTrue();
+            for (var next : Map.of("workers", 1L, "late", 3L).entrySet()) {
+                var worker = queues.open(next.getKey(), List.of("jobs"), false, RecordDecoder.NONE);
+                assertThat(worker.take(1, 1, 0)
+                                .toCompletableFuture()
+                                .get()
+                                .orElseThrow()
+                                .records()
+                                .get(0)
+                                .offset())
+                        .isEqualTo(next.getValue());
+            }
+            assertThat(node.metadata().topic("dlq.workers").orElseThrow().configs())
+                    .containsEntry(Marks.DEAD_LETTERS_OF, "jobs");
         }
     }
 

@@ -2,6 +2,7 @@
 package io.sluice.actors.share.core;
 
 import io.sluice.actors.share.AcquiredRange;
+import io.sluice.actors.share.Suspect;
 import io.sluice.actors.share.core.Runs.Run;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,7 @@ public final class Acquisition {
     private long room;
     private long position;
     private boolean closed;
+    private Suspect suspect = Suspect.NONE;
 
     public Acquisition(DeliveryWindow window, Demand demand) {
         this.window = window;
@@ -51,6 +53,10 @@ public final class Acquisition {
         return room < before;
     }
 
+    public Suspect suspect() {
+        return suspect;
+    }
+
     /** Locks the chosen records. */
     public List<AcquiredRange> finish(long nowMs) {
         ranges.forEach(range -> window.lock(demand, range, nowMs));
@@ -58,24 +64,23 @@ public final class Acquisition {
     }
 
     private void takeRun(long first, long last, int count) {
-        int limit = window.config().deliveryLimit();
-        int suspicious = Math.max(2, (limit + 1) / 2);
-        long size = last - first + 1;
-        if (count >= limit) {
+        if (count >= window.config().deliveryLimit()) {
             // The limit was lowered after the last delivery.
             window.available.remove(first, last);
             window.retry(first, last, count);
-        } else if (count < suspicious) {
-            add(first, demand.wholeBatches() ? size : Math.min(size, room), count + 1);
-        } else {
-            // One of these records may crash its consumer. Ever smaller deliveries keep the others from failing with
-            // it.
-            if (ranges.isEmpty()) {
-                long part = Math.min(size, room) >> (count - suspicious + 1);
-                add(first, count == limit - 1 ? 1 : Math.max(1, part), count + 1);
-            }
-            closed = true;
+            return;
         }
+        long firstSuspect = window.firstSuspect(first, last, count);
+        long size = Math.min(last + 1, firstSuspect) - first;
+        if (size > 0) {
+            add(first, demand.wholeBatches() ? size : Math.min(size, room), count + 1);
+        } else if (ranges.isEmpty() && demand.takesSuspects()) {
+            suspect = Suspect.TAKEN;
+            add(first, 1, count + 1);
+        } else if (ranges.isEmpty()) {
+            suspect = Suspect.WAITS;
+        }
+        closed |= firstSuspect <= last;
     }
 
     private void add(long first, long size, int deliveryCount) {

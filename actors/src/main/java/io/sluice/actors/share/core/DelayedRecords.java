@@ -44,7 +44,8 @@ final class DelayedRecords {
         while (!byOffset.isEmpty() && byOffset.first().first() < offset) {
             StateRange range = remove(byOffset.first());
             if (range.last() >= offset) {
-                add(new StateRange(offset, range.last(), range.state(), range.deliveryCount(), range.dueMs()));
+                add(new StateRange(
+                        offset, range.last(), range.state(), range.deliveryCount(), range.dueMs(), range.redrives()));
             }
             removed.accept(new StateRange(
                     range.first(), Math.min(range.last(), offset - 1), range.state(), range.deliveryCount()));

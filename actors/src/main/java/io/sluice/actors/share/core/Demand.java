@@ -10,6 +10,7 @@ import java.util.UUID;
  * @param atLeastOneBatch the first batch may exceed {@code maxBytes}
  * @param wholeBatches the last batch is completed, even if that exceeds {@code maxRecords} or the limit of locks
  * @param rangeRecords a range with this many records ends with its batch; 0 or less for no limit
+ * @param takesSuspects see {@link io.sluice.actors.share.Suspect}
  */
 public record Demand(
         UUID owner,
@@ -18,7 +19,8 @@ public record Demand(
         boolean atLeastOneBatch,
         boolean wholeBatches,
         int lockMs,
-        int rangeRecords) {
+        int rangeRecords,
+        boolean takesSuspects) {
     /** Only waits for records. */
-    public static final Demand NOTHING = new Demand(new UUID(0, 0), 0, 0, false, false, 0, 0);
+    public static final Demand NOTHING = new Demand(new UUID(0, 0), 0, 0, false, false, 0, 0, false);
 }

@@ -22,6 +22,7 @@ public final class DeadLetterBatch {
     private final BatchBuilder builder = BatchBuilder.create();
     private final DeadLetters letters;
     private final int maxBytes;
+    private final int maxLetterBytes;
     private final long nowMs;
     private long nextOffset;
 
@@ -29,10 +30,12 @@ public final class DeadLetterBatch {
      * Adds dead letters until the batch is full or the originals end.
      *
      * @param originals the records from the first failed one on, as far as they were read
+     * @param maxBytes is exceeded only by a single dead letter, up to {@code maxLetterBytes}
      */
-    public DeadLetterBatch(DeadLetters letters, Originals originals, int maxBytes, long nowMs) {
+    public DeadLetterBatch(DeadLetters letters, Originals originals, int maxBytes, int maxLetterBytes, long nowMs) {
         this.letters = letters;
         this.maxBytes = maxBytes;
+        this.maxLetterBytes = maxLetterBytes;
         this.nowMs = nowMs;
         for (AcquiredRange range : letters.ranges()) {
             for (long offset = range.first(); offset <= range.last(); offset++) {
@@ -61,9 +64,8 @@ public final class DeadLetterBatch {
         boolean missing = letters.copy() && original == null;
         Record letter = letter(
                 offset, count, original, missing ? " It was not copied, because it is deleted or unreadable." : "");
-        if (original != null && BatchHeader.SIZE + sizeOf(letter) > maxBytes) {
-            letter = letter(
-                    offset, count, null, " It was not copied, because it exceeds max.message.bytes of this topic.");
+        if (original != null && BatchHeader.SIZE + sizeOf(letter) > maxLetterBytes) {
+            letter = letter(offset, count, null, " It was not copied, because it exceeds segment.bytes of this topic.");
         }
         if (builder.count() > 0 && sizeOf(letter) + BatchHeader.SIZE + builder.uncompressedBytes() > maxBytes) {
             return false;
@@ -76,18 +78,21 @@ public final class DeadLetterBatch {
         String cause = count >= letters.deliveryLimit()
                 ? "The record reached the delivery limit."
                 : "The record was rejected by a consumer.";
-        List<Record.Header> own = List.of(
+        List<Record.Header> own = new ArrayList<>(List.of(
                 header("topic", letters.source().topic()),
                 header("partition", letters.source().partition()),
                 header("offset", offset),
                 header("group", letters.group()),
                 header("delivery.count", count),
-                header("message", cause + remark));
+                header("message", cause + remark)));
+        if (letters.redrives() > 0) {
+            own.add(header("redrive.count", letters.redrives()));
+        }
         if (original == null) {
             return new Record(builder.count(), nowMs, null, null, own);
         }
         List<Record.Header> headers = new ArrayList<>(original.headers());
-        headers.removeIf(header -> own.stream().anyMatch(added -> added.key().equals(header.key())));
+        headers.removeIf(header -> header.key().startsWith(PREFIX));
         headers.addAll(own);
         return new Record(builder.count(), nowMs, original.key(), original.value(), headers);
     }

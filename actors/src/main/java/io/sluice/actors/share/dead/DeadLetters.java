@@ -10,14 +10,15 @@ import java.util.concurrent.CompletionStage;
  * Failed records of one share partition, on their way to the dead-letter topic.
  *
  * @param copy whether a dead letter has the key, value and headers of the record
+ * @param redrives how often these records were sent back before
  * @param ranges ascending, and at least one
  */
 public record DeadLetters(
         String group,
         TopicPartition source,
-        String topic,
         boolean copy,
         int deliveryLimit,
+        int redrives,
         List<AcquiredRange> ranges) {
     public long firstOffset() {
         return ranges.get(0).first();

@@ -4,6 +4,7 @@ package io.sluice.actors.share.leader;
 import io.sluice.actors.partition.TopicPartition;
 import io.sluice.actors.read.DamagedOffsets;
 import io.sluice.actors.share.AcquiredRange;
+import io.sluice.actors.share.Suspect;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogSlice;
 import java.util.List;
@@ -15,7 +16,12 @@ import java.util.List;
  * @param lasting unlike other storage errors, this one does not pass by itself
  */
 public record Fetched(
-        ErrorCode error, String message, List<AcquiredRange> ranges, List<LogSlice> slices, boolean lasting) {
+        ErrorCode error,
+        String message,
+        List<AcquiredRange> ranges,
+        List<LogSlice> slices,
+        Suspect suspect,
+        boolean lasting) {
     public static final Fetched NOTHING = failed(ErrorCode.NONE, null);
 
     static final Fetched DAMAGED =
@@ -26,11 +32,11 @@ public record Fetched(
     }
 
     private static Fetched storageError(String message, boolean lasting) {
-        return new Fetched(ErrorCode.KAFKA_STORAGE_ERROR, message, List.of(), List.of(), lasting);
+        return new Fetched(ErrorCode.KAFKA_STORAGE_ERROR, message, List.of(), List.of(), Suspect.NONE, lasting);
     }
 
     public static Fetched failed(ErrorCode error, String message) {
-        return new Fetched(error, message, List.of(), List.of(), false);
+        return new Fetched(error, message, List.of(), List.of(), Suspect.NONE, false);
     }
 
     public int records() {

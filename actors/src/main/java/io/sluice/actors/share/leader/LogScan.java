@@ -6,6 +6,7 @@ import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.read.DamagedOffsets;
 import io.sluice.actors.share.AcquiredRange;
 import io.sluice.actors.share.ShareConfig;
+import io.sluice.actors.share.Suspect;
 import io.sluice.actors.share.core.Acquisition;
 import io.sluice.actors.share.core.DeliveryWindow;
 import io.sluice.actors.share.core.Demand;
@@ -84,7 +85,9 @@ final class LogScan {
             }
         }
         List<AcquiredRange> ranges = acquisition.finish(nowMs);
-        return slices.isEmpty() ? otherwise : new Fetched(ErrorCode.NONE, null, ranges, slices, false);
+        return slices.isEmpty() && acquisition.suspect() == Suspect.NONE
+                ? otherwise
+                : new Fetched(ErrorCode.NONE, null, ranges, slices, acquisition.suspect(), false);
     }
 
     /** What has ended {@link #run}; null if it was no download. */

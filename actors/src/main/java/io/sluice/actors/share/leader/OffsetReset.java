@@ -2,12 +2,12 @@
 package io.sluice.actors.share.leader;
 
 import io.sluice.actors.download.Downloads;
+import io.sluice.actors.share.QueueStart;
 import io.sluice.actors.share.ShareConfig;
 import io.sluice.actors.share.state.StateRequest;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogView;
 import io.sluice.log.NotCachedException;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -26,15 +26,22 @@ final class OffsetReset {
         ShareConfig config = node.configs().apply(share.key.group());
         String policy = config.offsetReset();
         LogView view = share.partition.view();
-        if (!policy.startsWith(BY_DURATION)) {
+        if (policy.equals("earliest") || policy.equals("latest")) {
             return CompletableFuture.completedFuture(
                     policy.equals("earliest") ? view.logStartOffset() : config.endOf(view));
         }
-        Downloads.Read<Long> search = () -> search(config, share.partition.view(), nowMs);
-        if (view.localStartOffset() == view.logStartOffset()) {
-            return Downloads.retry(node.background(), timeoutMs, search);
+        QueueStart start = policy.equals(ShareConfig.CREATION)
+                ? node.starts().apply(share.key)
+                : new QueueStart(config.endOf(view), Math.max(0, nowMs - ageMs(policy)));
+        long known = Math.max(view.logStartOffset(), Math.min(start.offset(), view.highWatermark()));
+        if (start.sinceMs() == QueueStart.NO_TIME) {
+            return CompletableFuture.completedFuture(known);
         }
-        // A group that has started before does not use the result, so it must not depend on the store.
+        Downloads.Read<Long> search = () -> {
+            var found = share.partition.view().offsetForTimestamp(start.sinceMs(), LogView.Bound.HIGH_WATERMARK);
+            return found == null ? known : Math.min(known, found.offset());
+        };
+        // A group that has started before does not use the result, so it must not depend on the disk or the store.
         return node.states()
                 .ask(new StateRequest.Summarize(share.key, view.logStartOffset()))
                 .thenCompose(stored -> stored.error() == ErrorCode.NONE
@@ -43,10 +50,7 @@ final class OffsetReset {
                         : Downloads.retry(node.background(), timeoutMs, search));
     }
 
-    private static long search(ShareConfig config, LogView view, long nowMs) throws IOException {
-        Duration age = Duration.parse(config.offsetReset().substring(BY_DURATION.length()));
-        LogView.TimestampedOffset found =
-                view.offsetForTimestamp(Math.max(0, nowMs - TimeUnit.MILLISECONDS.convert(age)), config.bound());
-        return found == null ? config.endOf(view) : found.offset();
+    private static long ageMs(String policy) {
+        return TimeUnit.MILLISECONDS.convert(Duration.parse(policy.substring(BY_DURATION.length())));
     }
 }

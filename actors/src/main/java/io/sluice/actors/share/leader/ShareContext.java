@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.share.leader;
 
+import io.sluice.actors.share.QueueStart;
 import io.sluice.actors.share.ShareConfig;
+import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareMetrics;
 import io.sluice.actors.share.dead.DeadLetters;
 import io.sluice.actors.share.state.StateAccess;
@@ -9,11 +11,13 @@ import java.time.InstantSource;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 
 /**
  * What all share partitions of a node have in common.
  *
  * @param configs the current settings of a group
+ * @param onMissed is told how many unfinished records the log has deleted
  * @param memoryFull whether groups have reached their memory limit
  * @param background may wait for the disk
  * @param clock never jumps
@@ -22,8 +26,10 @@ import java.util.function.Function;
 public record ShareContext(
         Limits limits,
         Function<String, ShareConfig> configs,
+        Function<ShareKey, QueueStart> starts,
         StateAccess states,
         DeadLetters.Sender deadLetters,
+        ObjLongConsumer<ShareKey> onMissed,
         BooleanSupplier memoryFull,
         ShareMetrics metrics,
         Executor background,

@@ -14,6 +14,7 @@ import io.sluice.actors.download.Downloads;
 import io.sluice.actors.partition.DataWaiter;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.read.DamagedOffsets;
+import io.sluice.actors.share.AcquiredRange;
 import io.sluice.actors.share.ShareConfig;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.share.ShareResponse;
@@ -29,7 +30,7 @@ import io.sluice.log.ErrorCode;
 import io.sluice.log.LogView;
 import io.sluice.log.NotCachedException;
 import java.time.Duration;
-import java.util.UUID;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -191,9 +192,20 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
         window.acknowledge(request.owner(), request.acknowledgements(), nowMs, done -> publishAndReply(reply, done));
     }
 
-    void release(UUID owner, Consumer<ShareResponse> reply) {
-        window.release(owner);
+    void release(ShareRequest.Release request, Consumer<ShareResponse> reply) {
+        window.release(request.owner(), request.unused());
         publishAndReply(reply, ShareResponse.Done.OK);
+    }
+
+    void redrive(ShareRequest.Redrive request, Consumer<ShareResponse> reply) {
+        usedMs = nowMs;
+        if (!request.validateOnly() && node.memoryFull().getAsBoolean()) {
+            node.metrics().refusedForMemory.increment();
+            reply.accept(request.failed(
+                    ErrorCode.POLICY_VIOLATION, "The groups of this node are at sluice.group.memory.max.bytes."));
+        } else {
+            window.redrive(request, nowMs, done -> publishAndReply(reply, done));
+        }
     }
 
     void undo(ShareRequest.Undo request, Consumer<ShareResponse> reply) {
@@ -227,7 +239,10 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
     private void serve() {
         int span = node.limits().windowRecords();
         window.configure(config(), node.memoryFull().getAsBoolean() ? Math.min(span, LOW_MEMORY_SPAN) : span);
-        window.advance(nowMs, partition.view().logStartOffset());
+        long missed = window.advance(nowMs, partition.view().logStartOffset());
+        if (missed > 0) {
+            node.onMissed().accept(handle.key, missed);
+        }
         serveWaiters();
         for (ShareHandle.Call call = handle.peekCall(); call != null; call = handle.peekCall()) {
             // Later calls wait too: a release must not overtake a fetch of its owner.
@@ -423,18 +438,19 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
 
     private void sendDeadLetters() {
         ShareConfig config = window.config();
-        if (!config.hasDeadLetterTopic()) {
+        if (!config.keepsDeadLetters()) {
             window.archive(window.deadLetters(), DeliveryWindow.NONE);
             return;
         }
         sendsDeadLetters = true;
+        List<AcquiredRange> ranges = window.deadLetters();
         DeadLetters letters = new DeadLetters(
                 handle.key.group(),
                 partition.partition(),
-                config.deadLetterTopic(),
                 config.copyDeadLetters(),
                 config.deliveryLimit(),
-                window.deadLetters());
+                window.redrivesOf(ranges.get(0).first()),
+                ranges);
         node.deadLetters().send(letters).thenAccept(result -> tell(new DeadLettersEnded(letters, result)));
     }
 
@@ -447,7 +463,7 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
         }
         node.metrics().deadLetterRetries.increment();
         if (++deadLetterFailures == DEAD_LETTER_FAILURES_BEFORE_WARNING) {
-            LOG.warn("Could not write dead letters to {}, retrying {}: {}", letters.topic(), name(), result.problem());
+            LOG.warn("Could not write dead letters, retrying {}: {}", name(), result.problem());
         }
         retry(Task.RETRY_DEAD_LETTERS, deadLetterFailures);
     }

@@ -11,6 +11,7 @@ import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.share.ShareResponse;
 import io.sluice.actors.share.ShareResponse.Delays;
 import io.sluice.actors.share.core.Demand;
+import io.sluice.actors.share.core.Holdings;
 import io.sluice.actors.share.core.Progress;
 import io.sluice.actors.share.state.StateRequest;
 import io.sluice.log.ErrorCode;
@@ -52,6 +53,10 @@ public final class SharePartitions {
         return context.configs().apply(group);
     }
 
+    public Holdings newHoldings() {
+        return new Holdings(context.clock()::millis);
+    }
+
     /** Finds or starts a share partition. If that is not possible, the handle is closed and says why. */
     public ShareHandle open(ShareKey key) {
         ShareHandle known = running(key);
@@ -79,6 +84,8 @@ public final class SharePartitions {
         ShareHandle running = running(request.key());
         if (request instanceof ShareRequest.Acknowledge acknowledge) {
             open(request.key()).submit(new ShareHandle.Call(share -> share.acknowledge(acknowledge, reply), refuse));
+        } else if (request instanceof ShareRequest.Redrive redrive) {
+            open(request.key()).submit(new ShareHandle.Call(share -> share.redrive(redrive, reply), refuse));
         } else if (request instanceof ShareRequest.Acquire acquire) {
             acquire(acquire, reply);
         } else if (request instanceof ShareRequest.Await) {
@@ -93,7 +100,7 @@ public final class SharePartitions {
         } else if (running == null) {
             reply.accept(ShareResponse.Done.OK);
         } else if (request instanceof ShareRequest.Release release) {
-            running.submit(new ShareHandle.Call(share -> share.release(release.owner(), reply), refuse));
+            running.submit(new ShareHandle.Call(share -> share.release(release, reply), refuse));
         } else if (request instanceof ShareRequest.Undo undo) {
             running.submit(new ShareHandle.Call(share -> share.undo(undo, reply), refuse));
         } else {
@@ -147,12 +154,21 @@ public final class SharePartitions {
                 ? config(request.key().group()).lockMs()
                 : Math.max(
                         context.limits().minLockMs(), Math.min(context.limits().maxLockMs(), request.lockMs()));
-        Demand demand = new Demand(request.owner(), request.maxRecords(), request.maxBytes(), true, false, lockMs, 0);
+        Demand demand = new Demand(
+                request.owner(),
+                request.maxRecords(),
+                request.maxBytes(),
+                true,
+                false,
+                lockMs,
+                0,
+                request.takesSuspects());
         open(request.key()).fetch(demand, fetched -> {
             fetched.releaseSlices();
             // Queues retry storage errors silently, but their clients must hear of damage.
             ErrorCode error = fetched.lasting() ? ErrorCode.CORRUPT_MESSAGE : fetched.error();
-            reply.accept(new ShareResponse.Acquired(error, fetched.message(), lockMs, fetched.ranges()));
+            reply.accept(
+                    new ShareResponse.Acquired(error, fetched.message(), lockMs, fetched.ranges(), fetched.suspect()));
         });
     }
 
@@ -168,7 +184,7 @@ public final class SharePartitions {
         }
     }
 
-    /** Starts the share partition only to count delayed records. For an unused one, that would choose its start offset. */
+    /** Starts the share partition only to count delayed or deleted records. For an unused one, that would choose its start offset. */
     private void describeStored(ShareRequest.Describe request, Consumer<ShareResponse> reply) {
         ShareKey key = request.key();
         PartitionHandle partition = leaders.apply(key.topicId(), key.partition());
@@ -176,21 +192,25 @@ public final class SharePartitions {
             reply.accept(request.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER, null));
             return;
         }
-        context.states()
-                .ask(new StateRequest.Summarize(key, partition.view().logStartOffset()))
-                .thenAccept(stored -> {
-                    if (stored.error() != ErrorCode.NONE && stored.error() != ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
-                        reply.accept(request.failed(ErrorCode.COORDINATOR_NOT_AVAILABLE, null));
-                    } else if (stored.summary().failed() > 0
-                            && stored.lastDueMs() > context.timeOfDay().millis()) {
-                        open(key)
-                                .submit(new ShareHandle.Call(
-                                        share -> share.describe(reply),
-                                        (error, message) -> reply.accept(request.failed(error, message))));
-                    } else {
-                        reply.accept(described(partition, config(key.group()), stored.summary(), 0, Delays.NONE));
-                    }
-                });
+        long logStartOffset = partition.view().logStartOffset();
+        context.states().ask(new StateRequest.Summarize(key, 0)).thenAccept(stored -> {
+            if (stored.error() != ErrorCode.NONE && stored.error() != ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
+                reply.accept(request.failed(ErrorCode.COORDINATOR_NOT_AVAILABLE, null));
+            } else if (hasDeleted(stored.summary(), logStartOffset)
+                    || (stored.summary().failed() > 0
+                            && stored.lastDueMs() > context.timeOfDay().millis())) {
+                open(key)
+                        .submit(new ShareHandle.Call(
+                                share -> share.describe(reply),
+                                (error, message) -> reply.accept(request.failed(error, message))));
+            } else {
+                reply.accept(described(partition, config(key.group()), stored.summary(), 0, Delays.NONE));
+            }
+        });
+    }
+
+    private static boolean hasDeleted(Progress.Summary summary, long logStartOffset) {
+        return summary.startOffset() >= 0 && summary.firstUnfinished() < logStartOffset;
     }
 
     static ShareResponse.Described described(
@@ -199,7 +219,7 @@ public final class SharePartitions {
         return new ShareResponse.Described(
                 ErrorCode.NONE,
                 null,
-                summary.startOffset(),
+                summary.firstUnfinished(),
                 partition.leaderEpoch(),
                 lag,
                 acquired,

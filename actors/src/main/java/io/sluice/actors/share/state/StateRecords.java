@@ -23,7 +23,8 @@ import java.util.Map;
  *             | int64 created ms | int64 written ms | ranges | tags: 0 = int32 finished records, 1000 = int64 incarnation,
  *             1001 = int32 partition and int32 leader epoch of the group's coordinator
  *  update     int16 version (0) | int32 snapshot epoch | int32 leader epoch | int64 start offset | ranges | tags: 0 as above
- *  ranges     compact array of (int64 first | int64 last | int8 state | int16 delivery count | tags: 1000 = int64 due ms)
+ *  ranges     compact array of (int64 first | int64 last | int8 state | int16 delivery count | tags: 1000 = int64 due ms,
+ *             1001 = int32 redrives)
  * </pre>
  *
  * <p>A null value deletes the state. Tags 1000 and 1001 are Sluice's own, and Kafka's tools skip them.
@@ -36,6 +37,7 @@ public final class StateRecords implements EventFormat<StateEvent> {
     private static final int INCARNATION_TAG = 1000;
     private static final int TERM_TAG = 1001;
     private static final int DUE_TAG = 1000;
+    private static final int REDRIVES_TAG = 1001;
 
     @Override
     public byte[] key(StateEvent event) {
@@ -83,11 +85,13 @@ public final class StateRecords implements EventFormat<StateEvent> {
         for (StateRange range : content.ranges()) {
             out.int64(range.first()).int64(range.last());
             out.int8(range.state().code()).int16(range.deliveryCount());
+            out.unsignedVarint((range.hasDueTime() ? 1 : 0) + (range.redrives() > 0 ? 1 : 0));
             if (range.hasDueTime()) {
-                out.unsignedVarint(1)
-                        .tagged(DUE_TAG, new FieldWriter().int64(range.dueMs()).toByteArray());
-            } else {
-                out.unsignedVarint(0);
+                out.tagged(DUE_TAG, new FieldWriter().int64(range.dueMs()).toByteArray());
+            }
+            if (range.redrives() > 0) {
+                out.tagged(
+                        REDRIVES_TAG, new FieldWriter().int32(range.redrives()).toByteArray());
             }
         }
         return out.unsignedVarint(tags)
@@ -137,11 +141,17 @@ public final class StateRecords implements EventFormat<StateEvent> {
     }
 
     private static StateRange readRange(FieldReader in) {
-        return new StateRange(in.int64(), in.int64(), DeliveryState.of(in.int8()), in.int16(), readDueMs(in));
-    }
-
-    private static long readDueMs(FieldReader in) {
-        FieldReader due = in.tags().get(DUE_TAG);
-        return due == null ? StateRange.NO_DELAY : due.int64();
+        long first = in.int64();
+        long last = in.int64();
+        DeliveryState state = DeliveryState.of(in.int8());
+        int count = in.int16();
+        Map<Integer, FieldReader> tags = in.tags();
+        return new StateRange(
+                first,
+                last,
+                state,
+                count,
+                tags.containsKey(DUE_TAG) ? tags.get(DUE_TAG).int64() : StateRange.NO_DELAY,
+                tags.containsKey(REDRIVES_TAG) ? tags.get(REDRIVES_TAG).int32() : 0);
     }
 }

@@ -19,7 +19,7 @@ public record StateResponse(
         ErrorCode error, long incarnation, Progress.Summary summary, List<StateRange> ranges, long lastDueMs)
         implements Response {
     public static StateResponse of(ErrorCode error) {
-        return new StateResponse(error, 0, new Progress.Summary(-1, 0, 0), List.of(), StateRange.NO_DELAY);
+        return new StateResponse(error, 0, Progress.Summary.UNREAD, List.of(), StateRange.NO_DELAY);
     }
 
     @Override

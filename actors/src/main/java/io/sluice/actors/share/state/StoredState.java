@@ -55,7 +55,7 @@ final class StoredState {
     StateEvent update(List<StateRange> merged) {
         updates++;
         List<StateRange> needed = new ArrayList<>(merged);
-        needed.removeIf(range -> range.last() < progress.startOffset());
+        needed.removeIf(range -> range.last() < progress.startOffset() && range.redrives() == 0);
         return new StateEvent.Update(key, content(needed));
     }
 

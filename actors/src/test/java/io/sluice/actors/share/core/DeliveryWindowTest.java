@@ -13,7 +13,10 @@ import io.sluice.actors.share.AcquiredRange;
 import io.sluice.actors.share.Backoff;
 import io.sluice.actors.share.ShareConfig;
 import io.sluice.actors.share.ShareMetrics;
+import io.sluice.actors.share.ShareRequest;
+import io.sluice.actors.share.ShareResponse;
 import io.sluice.actors.share.ShareResponse.Delays;
+import io.sluice.actors.share.Suspect;
 import io.sluice.log.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,9 +32,9 @@ class DeliveryWindowTest {
     private static final int SPAN = 100_000;
     private static final long BEGIN_MS = 1_700_000_000_000L;
     private static final ShareConfig WITH_BACKOFF =
-            new ShareConfig(LOCK_MS, 5, 100, true, false, "earliest", "", false, new Backoff(100, 500));
+            new ShareConfig(LOCK_MS, 5, 100, true, false, "earliest", false, false, new Backoff(100, 500));
 
-    private final Progress stored = new Progress();
+    private Progress stored = new Progress();
     private final List<ErrorCode> replies = new ArrayList<>();
     private DeliveryWindow window;
     private long nowMs;
@@ -39,7 +42,7 @@ class DeliveryWindowTest {
     @BeforeEach
     void startAtZero() {
         stored.merge(0, List.of());
-        window = new DeliveryWindow(stored, config(5, 100, ""), SPAN, new ShareMetrics(), () -> BEGIN_MS + nowMs);
+        window = new DeliveryWindow(stored, config(5, 100, false), SPAN, new ShareMetrics(), () -> BEGIN_MS + nowMs);
     }
 
     @Test
@@ -141,7 +144,7 @@ class DeliveryWindowTest {
         acquire(ANN, 5);
         acquire(BOB, 5);
 
-        window.release(ANN);
+        window.release(ANN, false);
 
         commit();
         assertThat(stored.ranges(0, 10)).containsExactly(new StateRange(0, 4, DeliveryState.AVAILABLE, 1));
@@ -150,11 +153,11 @@ class DeliveryWindowTest {
 
     @Test
     void aRecordThatEndsEveryOwnerBecomesADeadLetterAndTheNextIsDelivered() {
-        window.configure(config(5, 100, "dlq.jobs"), SPAN);
+        window.configure(config(5, 100, true), SPAN);
 
         for (int attempt = 0; attempt < 5; attempt++) {
             acquire(ANN, 2);
-            window.release(ANN);
+            window.release(ANN, false);
             commit();
         }
 
@@ -168,7 +171,7 @@ class DeliveryWindowTest {
         List<AcquiredRange> unsent = acquire(ANN, 3);
 
         window.undo(ANN, unsent);
-        window.release(ANN);
+        window.release(ANN, false);
 
         commit();
         assertThat(acquire(BOB, 5)).containsExactly(new AcquiredRange(0, 1, 2), new AcquiredRange(2, 4, 1));
@@ -187,7 +190,7 @@ class DeliveryWindowTest {
     }
 
     @Test
-    void failingRecordsComeInEverSmallerPartsUntilOneIsArchived() {
+    void recordsWhoseLocksWereLostTwiceComeAlone() {
         List<AcquiredRange> deliveries = new ArrayList<>();
 
         while (stored.startOffset() == 0) {
@@ -195,8 +198,122 @@ class DeliveryWindowTest {
             pass(LOCK_MS);
         }
 
-        assertThat(deliveries).extracting(AcquiredRange::size).containsExactly(10, 10, 10, 5, 1);
+        assertThat(deliveries).extracting(AcquiredRange::size).containsExactly(10, 10, 1, 1, 1);
         assertThat(stored.startOffset()).isEqualTo(1);
+    }
+
+    @Test
+    void aSuspectWaitsForAnOwnerThatAsksForOne() {
+        for (int i = 0; i < 2; i++) {
+            acquire(ANN, 3);
+            pass(LOCK_MS);
+        }
+        Acquisition busy = new Acquisition(window, new Demand(BOB, 5, 0, true, false, LOCK_MS, 0, false));
+
+        assertThat(busy.take(0, BATCH - 1)).isFalse();
+        assertThat(busy.suspect()).isEqualTo(Suspect.WAITS);
+    }
+
+    @Test
+    void releasedRecordsAreNoSuspectsAndAreNotTakenAlongInTheirLastAttempt() {
+        window.configure(config(5, 100, true), SPAN);
+        for (int count = 1; count < 5; count++) {
+            assertThat(acquire(ANN, 3)).containsExactly(new AcquiredRange(0, 2, count));
+            acknowledge(ANN, new Acknowledgement(0, 2, RELEASE));
+            commit();
+        }
+        acquire(ANN, 3);
+
+        window.release(ANN, false);
+        commit();
+
+        assertThat(window.deadLetters()).isEmpty();
+        assertThat(acquire(BOB, 3)).containsExactly(new AcquiredRange(0, 0, 5));
+    }
+
+    @Test
+    void onlyWhatAProgramHasGotCountsWhenItLeavesInGoodOrder() {
+        acquire(ANN, 4);
+        acknowledge(
+                ANN,
+                new Acknowledgement(0, 0, Acknowledgement.Type.ABANDON),
+                new Acknowledgement(1, 1, Acknowledgement.Type.UNUSED));
+
+        window.release(ANN, true);
+        commit();
+
+        assertThat(acquire(BOB, 4)).containsExactly(new AcquiredRange(0, 0, 2), new AcquiredRange(1, 3, 1));
+    }
+
+    @Test
+    void aRedrivenRecordIsDeliveredOnceAlsoByANewLeader() {
+        finishTen();
+
+        assertThat(List.of(redrive(3, 0), redrive(3, 0))).containsExactly(false, true);
+        failOver();
+
+        assertThat(window.summary(0)).isEqualTo(new Progress.Summary(10, 0, 0, 1, 3));
+        assertThat(acquire(BOB, 2)).containsExactly(new AcquiredRange(3, 3, 1), new AcquiredRange(10, 10, 1));
+        acknowledge(ANN, new Acknowledgement(3, 3, ACCEPT));
+        assertThat(replies).endsWith(ErrorCode.INVALID_RECORD_STATE);
+        acknowledge(BOB, new Acknowledgement(3, 3, ACCEPT));
+        commit();
+        failOver();
+        assertThat(redrive(3, 0)).isTrue();
+        assertThat(window.nextOffset()).isEqualTo(10);
+    }
+
+    @Test
+    void aRedrivenRecordThatFailsAgainHasADeadLetterOfItsOwn() {
+        finishTen();
+        redrive(9, 0);
+        acquire(ANN, 2);
+        acknowledge(ANN, new Acknowledgement(9, 10, REJECT));
+        commit();
+
+        assertThat(window.deadLetters()).containsExactly(new AcquiredRange(9, 9, 1));
+        window.archive(window.deadLetters(), DeliveryWindow.NONE);
+        commit();
+
+        assertThat(List.of(redrive(9, 0), redrive(9, window.redrivesOf(9)))).containsExactly(true, false);
+        assertThat(window.nextOffset()).isEqualTo(9);
+    }
+
+    @Test
+    void theRedrivesOfDeletedRecordsShareOneRange() {
+        finishTen();
+        List.of(1, 3, 5).forEach(offset -> redrive(offset, 0));
+
+        for (int step = 0; step < 2; step++) {
+            window.advance(nowMs, 8);
+            commit();
+        }
+
+        assertThat(stored.rangeCount()).isOne();
+        assertThat(window.summary(8).lag(10)).isZero();
+    }
+
+    private void finishTen() {
+        window.configure(config(5, 100, true), SPAN);
+        acquire(ANN, 10);
+        acknowledge(ANN, new Acknowledgement(0, 9, ACCEPT));
+        commit();
+    }
+
+    private void failOver() {
+        Progress loaded = new Progress();
+        loaded.merge(stored.startOffset(), stored.ranges(0, SPAN));
+        stored = loaded;
+        window = new DeliveryWindow(loaded, window.config(), SPAN, new ShareMetrics(), () -> BEGIN_MS + nowMs);
+    }
+
+    /** Returns whether it was a duplicate. */
+    private boolean redrive(long offset, int redrives) {
+        List<ShareResponse.Redriven> answers = new ArrayList<>();
+        window.redrive(new ShareRequest.Redrive(null, offset, redrives, false), nowMs, answers::add);
+        commit();
+        assertThat(answers.get(0).error()).isEqualTo(ErrorCode.NONE);
+        return answers.get(0).duplicate();
     }
 
     @Test
@@ -206,7 +323,7 @@ class DeliveryWindowTest {
             pass(LOCK_MS);
         }
 
-        window.configure(config(2, 100, ""), SPAN);
+        window.configure(config(2, 100, false), SPAN);
 
         assertThat(acquire(ANN, 1)).containsExactly(new AcquiredRange(1, 1, 1));
         commit();
@@ -215,7 +332,7 @@ class DeliveryWindowTest {
 
     @Test
     void aSlowRecordTakesOneLockAndOnePlaceInTheWindow() {
-        window.configure(config(5, 100, ""), 150);
+        window.configure(config(5, 100, false), 150);
         assertThat(acquire(ANN, 500)).containsExactly(new AcquiredRange(0, 99, 1));
         assertThat(window.nextOffset()).isEqualTo(DeliveryWindow.NONE);
 
@@ -232,7 +349,7 @@ class DeliveryWindowTest {
         Runnable release = () -> acknowledge(ANN, new Acknowledgement(0, 0, RELEASE));
         List<Long> waited = new ArrayList<>();
 
-        for (Runnable failure : List.of(release, () -> pass(LOCK_MS), () -> window.release(ANN), release)) {
+        for (Runnable failure : List.of(release, () -> pass(LOCK_MS), () -> window.release(ANN, false), release)) {
             acquire(ANN, 1);
             failure.run();
             commit();
@@ -260,7 +377,7 @@ class DeliveryWindowTest {
 
     @Test
     void thousandsOfDelayedRecordsHoldUpNoOthersAndTheStateDoesNotGrowBehindThem() {
-        window.configure(config(5, 100, ""), 3_001);
+        window.configure(config(5, 100, false), 3_001);
 
         for (long offset = 0; offset < 30_000; offset++) {
             assertThat(acquire(ANN, 1)).containsExactly(new AcquiredRange(offset, offset, 1));
@@ -278,7 +395,7 @@ class DeliveryWindowTest {
 
     @Test
     void aWindowFullOfDelayedRecordsSaysSoAndDeliversThoseThatAreDue() {
-        window.configure(config(5, 100, ""), 10);
+        window.configure(config(5, 100, false), 10);
         acquire(ANN, 10);
         acknowledge(ANN, new Acknowledgement(0, 8, RELEASE, 900), new Acknowledgement(9, 9, RELEASE, 5));
         commit();
@@ -318,7 +435,7 @@ class DeliveryWindowTest {
 
     @Test
     void aNewLeaderFinishesARejectedRecordOnlyAfterItsDeadLetter() {
-        window.configure(config(5, 100, "dlq.jobs"), SPAN);
+        window.configure(config(5, 100, true), SPAN);
         acquire(ANN, 3);
         acknowledge(ANN, new Acknowledgement(0, 2, REJECT));
         commit();
@@ -335,7 +452,7 @@ class DeliveryWindowTest {
     @Test
     void theMostFragmentedWindowIsWrittenInPartsAndFreesItsMemory() {
         long empty = window.memoryBytes();
-        window.configure(config(5, SPAN, ""), SPAN);
+        window.configure(config(5, SPAN, false), SPAN);
         acquire(ANN, SPAN);
 
         for (int first : List.of(1, 0)) {
@@ -350,7 +467,7 @@ class DeliveryWindowTest {
         assertThat(window.memoryBytes()).isEqualTo(empty);
     }
 
-    private static ShareConfig config(int limit, int locks, String deadLetters) {
+    private static ShareConfig config(int limit, int locks, boolean deadLetters) {
         return new ShareConfig(LOCK_MS, limit, locks, true, false, "earliest", deadLetters, false, Backoff.NONE);
     }
 
@@ -360,7 +477,7 @@ class DeliveryWindowTest {
 
     private List<AcquiredRange> acquire(UUID owner, int records, boolean wholeBatches) {
         Acquisition acquisition =
-                new Acquisition(window, new Demand(owner, records, 0, true, wholeBatches, LOCK_MS, 0));
+                new Acquisition(window, new Demand(owner, records, 0, true, wholeBatches, LOCK_MS, 0, true));
         while (acquisition.next() != DeliveryWindow.NONE) {
             long base = acquisition.next() / BATCH * BATCH;
             acquisition.take(base, base + BATCH - 1);

@@ -59,11 +59,16 @@ class DeadLetterBatchTest {
     }
 
     @Test
+    void aRecordThatFillsABatchIsCopiedWhole() {
+        assertThat(first(batch(records(MAX_BYTES), 0, 0)).value().remaining()).isEqualTo(MAX_BYTES);
+    }
+
+    @Test
     void aRecordThatIsTooLargeIsNamedButNotCopied() {
-        Record letter = first(batch(records(MAX_BYTES), 0, 0));
+        Record letter = first(batch(records(2 * MAX_BYTES), 0, 0));
 
         assertThat(letter.value()).isNull();
-        assertThat(headers(letter)).last().asString().contains("max.message.bytes");
+        assertThat(headers(letter)).last().asString().contains("segment.bytes");
     }
 
     @Test
@@ -94,8 +99,8 @@ class DeadLetterBatchTest {
     private static DeadLetterBatch batch(ByteBuffer stored, long first, long last) {
         TopicPartition source = new TopicPartition(new UUID(1, 1), "jobs", 3);
         DeadLetters letters =
-                new DeadLetters("workers", source, "dlq.jobs", true, 5, List.of(new AcquiredRange(first, last, 1)));
-        return new DeadLetterBatch(letters, Originals.in(stored, 100, 1 << 20), MAX_BYTES, NOW_MS);
+                new DeadLetters("workers", source, true, 5, 0, List.of(new AcquiredRange(first, last, 1)));
+        return new DeadLetterBatch(letters, Originals.in(stored, 100, 1 << 20), MAX_BYTES, 2 * MAX_BYTES, NOW_MS);
     }
 
     private static Record first(DeadLetterBatch batch) {

@@ -13,6 +13,7 @@ import io.sluice.actors.share.Acknowledgement;
 import io.sluice.actors.share.AcquiredRange;
 import io.sluice.actors.share.Backoff;
 import io.sluice.actors.share.CoordinatorTerm;
+import io.sluice.actors.share.QueueStart;
 import io.sluice.actors.share.ShareConfig;
 import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareMetrics;
@@ -101,9 +102,11 @@ class SharePartitionTest {
         resetOffsets(1);
         context = new ShareContext(
                 new ShareContext.Limits(1_000, 10, 10, 1, 60_000),
-                group -> new ShareConfig(60_000, 5, 100, true, false, offsetReset, "", false, Backoff.NONE),
+                group -> new ShareConfig(60_000, 5, 100, true, false, offsetReset, false, false, Backoff.NONE),
+                key -> QueueStart.NOW,
                 this::answer,
                 letters -> new CompletableFuture<>(),
+                (key, missed) -> {},
                 () -> false,
                 metrics,
                 task -> background.execute(task),
@@ -193,7 +196,7 @@ class SharePartitionTest {
 
     @Test
     void aStoredDelayIsDescribedAndWakesAWaitingFetchWhenItEnds() {
-        store(List.of(new StateRange(0, 2, DeliveryState.AVAILABLE, 1, nowMs.get() + 20)));
+        store(List.of(new StateRange(0, 2, DeliveryState.AVAILABLE, 1, nowMs.get() + 20, 0)));
         var described =
                 (ShareResponse.Described) submit(new ShareRequest.Describe(KEY)).join();
         assertThat(described.delays().records()).isEqualTo(3);
@@ -215,8 +218,8 @@ class SharePartitionTest {
         BlockingQueue<Runnable> loads = new LinkedBlockingQueue<>();
         background = loads::add;
         nowMs.addAndGet(20_000);
-        var fetched = submit(new ShareRequest.Acquire(KEY, OWNER, 10, 1 << 20, ShareRequest.GROUP_LOCK));
-        var released = submit(new ShareRequest.Release(KEY, OWNER));
+        var fetched = submit(new ShareRequest.Acquire(KEY, OWNER, 10, 1 << 20, ShareRequest.GROUP_LOCK, true));
+        var released = submit(new ShareRequest.Release(KEY, OWNER, false));
         await().until(() -> !loads.isEmpty());
         assertThat(fetched).isNotDone();
 
@@ -374,7 +377,7 @@ class SharePartitionTest {
     }
 
     private ShareResponse.Acquired acquire() {
-        var request = new ShareRequest.Acquire(KEY, OWNER, 10, 1 << 20, ShareRequest.GROUP_LOCK);
+        var request = new ShareRequest.Acquire(KEY, OWNER, 10, 1 << 20, ShareRequest.GROUP_LOCK, true);
         return (ShareResponse.Acquired) submit(request).join();
     }
 

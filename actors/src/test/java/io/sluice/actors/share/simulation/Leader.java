@@ -108,20 +108,34 @@ final class Leader {
             received.forEach(each -> window.undo(
                     owner(session), List.of(new AcquiredRange(each.offset(), each.offset(), each.count()))));
         }
-        window.release(owner(session));
+        window.release(owner(session), false);
         long endedMs = world.nowMs;
         window.writes().whenCommitted(world.nowMs, error -> {
             if (error == ErrorCode.NONE) {
-                received.forEach(each -> oracle.confirmed(
-                        epoch, each.offset(), each.count(), Acknowledgement.Type.RELEASE, endedMs + backoffMs(each)));
+                // The last attempt of a record counts only if it was alone.
+                received.stream()
+                        .filter(each -> each.count() < Simulation.CONFIG.deliveryLimit())
+                        .forEach(each -> oracle.confirmed(
+                                epoch,
+                                each.offset(),
+                                each.count(),
+                                Acknowledgement.Type.RELEASE,
+                                endedMs + backoffMs(each)));
             }
         });
     }
 
     private List<AcquiredRange> acquire(int session) {
         int lockMs = Simulation.CONFIG.lockMs();
-        Demand demand =
-                new Demand(owner(session), 1 + world.random.nextInt(3), 0, true, world.random.nextBoolean(), lockMs, 0);
+        Demand demand = new Demand(
+                owner(session),
+                1 + world.random.nextInt(3),
+                0,
+                true,
+                world.random.nextBoolean(),
+                lockMs,
+                0,
+                world.random.nextBoolean());
         Acquisition acquisition = new Acquisition(window, demand);
         while (acquisition.next() < Simulation.RECORDS) {
             long base = acquisition.next() / BATCH * BATCH;

@@ -24,7 +24,7 @@ import java.util.function.BiConsumer;
 final class Simulation {
     static final ShareKey KEY = new ShareKey("workers", new UUID(1, 1), 0);
     static final ShareConfig CONFIG =
-            new ShareConfig(600, 4, 10, true, false, "earliest", "dlq.jobs", false, new Backoff(40, 100));
+            new ShareConfig(600, 4, 10, true, false, "earliest", true, false, new Backoff(40, 100));
     static final int RECORDS = 40;
 
     private static final int STEPS_WITH_FAULTS = 1_000;

@@ -78,11 +78,13 @@ class StateRecordsTest {
     }
 
     @Test
-    void aDueTimeIsATagThatKafkaSkips() {
+    void aDueTimeAndARedriveAreTagsThatKafkaSkips() {
         var batch = new ShareUpdateValue.StateBatch().setLastOffset(1).setDeliveryCount((short) 2);
         batch.unknownTaggedFields().add(new RawTaggedField(1000, new byte[] {0, 0, 0, 0, 0, 0, 0, 42}));
+        batch.unknownTaggedFields().add(new RawTaggedField(1001, new byte[] {0, 0, 0, 3}));
         var value = new ShareUpdateValue().setDeliveryCompleteCount(0).setStateBatches(List.of(batch));
-        var content = new StateEvent.Content(0, 0, 0, 0, List.of(new StateRange(0, 1, DeliveryState.AVAILABLE, 2, 42)));
+        var content =
+                new StateEvent.Content(0, 0, 0, 0, List.of(new StateRange(0, 1, DeliveryState.AVAILABLE, 2, 42, 3)));
         StateEvent update = new StateEvent.Update(KEY, content);
 
         assertSame(

@@ -116,7 +116,7 @@ class StateShardTest {
         assertThat(state.log).hasSize(size);
         assertThat(state.logStart).isEqualTo(size - 1);
         state.crash(0, 0);
-        assertThat(summary()).isEqualTo(new Progress.Summary(11, 1, 0));
+        assertThat(summary()).isEqualTo(new Progress.Summary(11, 1, 0, 0, 11));
     }
 
     @Test

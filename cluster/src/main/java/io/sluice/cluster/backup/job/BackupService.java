@@ -11,6 +11,7 @@ import io.sluice.cluster.backup.job.BackupException.Reason;
 import io.sluice.cluster.backup.job.BackupJob.Kind;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.metrics.Meters;
+import io.sluice.cluster.notice.Notice;
 import io.sluice.cluster.relay.RequestRelay;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.ServiceContext;
@@ -30,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -129,13 +131,18 @@ public final class BackupService implements Service.Instance {
         if (failure == null) {
             schedule.load(backups);
         } else {
-            schedule.failed(here.nowMs());
+            schedule.failed(here.nowMs(), RunningJob.describe(failure));
             if (schedule.isOn()) {
                 jobs.failures.increment();
                 LOG.warn("no backup can be scheduled: {}", RunningJob.describe(failure));
             }
         }
         loading.set(false);
+    }
+
+    /** Only the controller has any. */
+    public Stream<Notice> notices(boolean withCause) {
+        return schedule.notices(here.nowMs(), withCause);
     }
 
     /** The handover must not wait for a store that hangs. */

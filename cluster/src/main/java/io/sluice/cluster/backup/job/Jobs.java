@@ -139,7 +139,7 @@ final class Jobs {
     private synchronized void fail(RunningJob job, Throwable failure, boolean scheduled) {
         String why = RunningJob.describe(failure);
         if (scheduled) {
-            schedule.failed(here.nowMs());
+            schedule.failed(here.nowMs(), why);
         }
         boolean isRefusal = failure instanceof BackupException && !scheduled;
         if (!isRefusal) {

@@ -2,6 +2,8 @@
 package io.sluice.cluster.backup.job;
 
 import io.sluice.cluster.backup.catalog.BackupInfo;
+import io.sluice.cluster.notice.Notice;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -23,6 +25,12 @@ final class Schedule {
     private long failedMs;
     private long retryMs;
 
+    /** Why the last scheduled backup has failed; null after a success. */
+    private String failure;
+
+    /** The newest backup, if a verification has found it damaged; otherwise null. */
+    private String damaged;
+
     Schedule(long intervalMs, long retentionMs) {
         this.intervalMs = intervalMs;
         this.retentionMs = retentionMs;
@@ -41,11 +49,18 @@ final class Schedule {
         known = false;
         newestMs = NEVER;
         retryMs = 0;
+        failure = null;
+        damaged = null;
     }
 
     synchronized void update(List<BackupInfo> backups) {
         known = true;
         newestMs = newest(backups.stream());
+        damaged = backups.stream()
+                .reduce((older, newer) -> newer)
+                .filter(BackupInfo::damaged)
+                .map(BackupInfo::name)
+                .orElse(null);
         newestScheduledMs = newest(backups.stream().filter(BackupInfo::scheduled));
     }
 
@@ -53,7 +68,7 @@ final class Schedule {
     synchronized void load(List<BackupInfo> backups) {
         if (!known) {
             update(backups);
-            retryMs = 0;
+            succeeded();
         }
     }
 
@@ -63,7 +78,8 @@ final class Schedule {
                 .reduce(NEVER, (older, newer) -> newer);
     }
 
-    synchronized void failed(long nowMs) {
+    synchronized void failed(long nowMs, String why) {
+        failure = isOn() ? why : null;
         failedMs = nowMs;
         retryMs = Math.min(
                 Math.max(RETRY_MIN_MS, 2 * retryMs), isOn() ? Math.min(RETRY_MAX_MS, intervalMs / 2) : RETRY_MAX_MS);
@@ -71,6 +87,7 @@ final class Schedule {
 
     synchronized void succeeded() {
         retryMs = 0;
+        failure = null;
     }
 
     boolean isOn() {
@@ -119,5 +136,27 @@ final class Schedule {
         return isOn()
                 && activeSinceMs != NEVER
                 && (nowMs - (newestMs == NEVER ? activeSinceMs : newestMs)) / 2 > intervalMs;
+    }
+
+    /** @param withCause whether the client may know why a backup has failed, which names topics and the store */
+    synchronized Stream<Notice> notices(long nowMs, boolean withCause) {
+        List<Notice> notices = new ArrayList<>();
+        if (failure != null) {
+            notices.add(notice(
+                    "scheduled backups fail" + (withCause ? ": " + failure.replaceAll("\\s", " ") : ""),
+                    "The log of the controller has each attempt."));
+        } else if (isOverdue(nowMs)) {
+            notices.add(notice(
+                    "no backup was completed for two intervals", "Run sluice backup create, which shows the cause."));
+        }
+        if (damaged != null) {
+            notices.add(notice(
+                    "the newest backup, " + damaged + ", is damaged", "Create a new one, and verify the others."));
+        }
+        return notices.stream();
+    }
+
+    private static Notice notice(String text, String advice) {
+        return new Notice(Notice.Kind.BACKUP, true, "", text, advice);
     }
 }

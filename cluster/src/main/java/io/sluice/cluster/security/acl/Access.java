@@ -7,6 +7,7 @@ import io.sluice.cluster.security.AuditLog;
 import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.security.Session;
 import io.sluice.cluster.security.UserText;
+import io.sluice.cluster.security.acl.DeadLetterSources.Sources;
 import java.time.InstantSource;
 import java.util.List;
 
@@ -20,14 +21,16 @@ public final class Access {
     private static final int CACHE_SLOTS = 64;
 
     private static final int CACHED_NAME_MAX = 256;
+    private static final int READER = Operation.READ.bit() | Operation.DESCRIBE.bit();
 
     private record Cached(Object version, ResourceType type, String name, int operations) {}
 
-    private record Version(Object acls, boolean reservesQueries) {}
+    private record Version(Object acls, boolean reservesQueries, Object deadLetters) {}
 
     private final Session session;
     private final Authorizer authorizer;
     private final EngineRights engines;
+    private final DeadLetterSources deadLetters;
     private final AuditLog audit;
     private final boolean unrestricted;
     /** Needs no lock: the entries are immutable, and a lost one is computed again. */
@@ -35,10 +38,21 @@ public final class Access {
 
     /** Decides by the authorizer alone, as if no engine had claimed anything. */
     public Access(Session session, Authorizer authorizer, AuditLog audit) {
-        this(session, authorizer, new EngineRights(session.identity(), () -> ClusterImage.EMPTY), audit);
+        this(
+                session,
+                authorizer,
+                new EngineRights(session.identity(), () -> ClusterImage.EMPTY),
+                new DeadLetterSources(() -> ClusterImage.EMPTY),
+                audit);
     }
 
-    public Access(Session session, Authorizer authorizer, EngineRights engines, AuditLog audit) {
+    public Access(
+            Session session,
+            Authorizer authorizer,
+            EngineRights engines,
+            DeadLetterSources deadLetters,
+            AuditLog audit) {
+        this.deadLetters = deadLetters;
         this.session = session;
         this.authorizer = authorizer;
         this.engines = engines;
@@ -67,7 +81,9 @@ public final class Access {
 
     /** Decisions stay valid as long as this returns an equal object. */
     public Object version() {
-        return unrestricted ? this : new Version(authorizer.acls().get().version(), engines.reservesQueries());
+        return unrestricted
+                ? this
+                : new Version(authorizer.acls().get().version(), engines.reservesQueries(), deadLetters.byTopic());
     }
 
     public boolean allows(Operation operation, Resource resource) {
@@ -112,7 +128,8 @@ public final class Access {
 
     /** Whether a DENY applies, which is more than that no ALLOW does. Not cached. */
     public boolean isDenied(Operation operation, Resource resource) {
-        return authorizer.rights(session, resource).denies(operation);
+        return authorizer.rights(session, resource).denies(operation)
+                || (operation == Operation.READ && hasHiddenSource(resource));
     }
 
     /** The MQTT topics that this client's ALLOWs name, whether a DENY overrides them or not. */
@@ -128,6 +145,9 @@ public final class Access {
         } else if (engines.isOfQuery(resource)) {
             return "The " + resource.type().label() + " " + UserText.quoted(resource.name())
                     + " belongs to a SQL query, and no ACL opens it to others.";
+        } else if (operation == Operation.READ && hasHiddenSource(resource)) {
+            return "The " + resource + " has dead letters, so " + session.principal()
+                    + " needs the right READ on every topic that they came from.";
         }
         return session.principal() + " needs the right " + operation + " on the "
                 + resource.type().label()
@@ -138,7 +158,9 @@ public final class Access {
     public String explain(Operation operation, Resource resource) {
         Rights byAcls = authorizer.rights(session, resource);
         boolean allowed = allows(operation, resource);
-        if (allowed != byAcls.allows(operation)) {
+        if (allowed && !byAcls.allows(operation) && sourcesOf(resource) != null) {
+            return "The " + resource + " has only dead letters of topics that " + session.principal() + " may read.";
+        } else if (allowed != byAcls.allows(operation)) {
             return allowed
                     ? "The " + resource + " belongs to " + session.principal() + "."
                     : denial(operation, resource);
@@ -197,6 +219,31 @@ public final class Access {
     }
 
     private int allowed(Resource resource) {
+        int operations = allowedByItself(resource);
+        Sources sources = sourcesOf(resource);
+        if (sources == null) {
+            return operations;
+        } else if (hasHiddenSource(resource)) {
+            return operations & ~Operation.READ.bit();
+        }
+        return sources.sufficient()
+                ? operations | authorizer.rights(session, resource).undenied(READER)
+                : operations;
+    }
+
+    private Sources sourcesOf(Resource resource) {
+        return unrestricted || resource.type() != ResourceType.TOPIC
+                ? null
+                : deadLetters.byTopic().get(resource.name());
+    }
+
+    private boolean hasHiddenSource(Resource resource) {
+        Sources sources = sourcesOf(resource);
+        return sources != null
+                && sources.topics().stream().anyMatch(source -> !Operation.READ.isIn(allowedByItself(source)));
+    }
+
+    private int allowedByItself(Resource resource) {
         return engines.adjust(resource, unrestricted ? Operation.EVERY : allowedByAcls(resource), unrestricted);
     }
 

@@ -67,7 +67,11 @@ public final class EngineRights {
     int adjust(Resource resource, int granted, boolean unrestricted) {
         Job job = identity.job().orElse(null);
         if (isOfQuery(resource)) {
-            if (unrestricted || (job instanceof Job.Query query && query.owns(resource.name()))) {
+            // A query whose group is deleted or reset counts its rows twice, so not even an administrator may do that.
+            boolean isGuarded = resource.type() == ResourceType.GROUP && job == null;
+            if (unrestricted && isGuarded) {
+                return DESCRIBE.bit() | DESCRIBE_CONFIGS.bit();
+            } else if (unrestricted || (job instanceof Job.Query query && query.owns(resource.name()))) {
                 return Operation.EVERY;
             } else if (job instanceof Job.Query
                     && resource.equals(EngineResources.processingLog(identity.principal()))) {
@@ -98,7 +102,7 @@ public final class EngineRights {
      */
     private static int leftToOthers(Resource resource, boolean unrestricted) {
         if (unrestricted) {
-            return ~(READ.bit() | WRITE.bit());
+            return ~(READ.bit() | WRITE.bit() | (resource.type() == ResourceType.GROUP ? Operation.DELETE.bit() : 0));
         }
         return resource.type() == ResourceType.TOPIC ? 0 : DESCRIBE.bit() | DESCRIBE_CONFIGS.bit();
     }

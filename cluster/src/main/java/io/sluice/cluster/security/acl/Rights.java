@@ -22,6 +22,10 @@ public record Rights(List<Acl> acls, boolean allowedByDefault) {
         return operation.isIn(covered(Permission.DENY));
     }
 
+    int undenied(int operations) {
+        return operations & ~covered(Permission.DENY);
+    }
+
     /** The ACL that allows or denies an operation; empty if the default applies. */
     public Optional<Acl> decidedBy(Operation operation) {
         Permission result = allows(operation) ? Permission.ALLOW : Permission.DENY;

@@ -22,14 +22,18 @@ public record Ack(PartitionName partition, List<Acknowledgement> ranges) {
             "reject",
             Acknowledgement.Type.REJECT,
             "renew",
-            Acknowledgement.Type.RENEW);
+            Acknowledgement.Type.RENEW,
+            "unused",
+            Acknowledgement.Type.UNUSED,
+            "abandon",
+            Acknowledgement.Type.ABANDON);
 
     static final int MAX_RANGES = 1000;
 
     /** Sorts the ranges, and throws an {@link IllegalArgumentException} with a message for the client if they are invalid. */
     public Ack {
         if (ranges.isEmpty() || ranges.size() > MAX_RANGES) {
-            throw new IllegalArgumentException("accept, release, reject and renew must have 1 to " + MAX_RANGES
+            throw new IllegalArgumentException("the lists of an acknowledgement must have 1 to " + MAX_RANGES
                     + " ranges together, not " + ranges.size());
         }
         ranges = ranges.stream()

@@ -4,17 +4,18 @@ package io.sluice.cluster.share.queue;
 import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.share.ShareResponse;
+import io.sluice.actors.share.Suspect;
 import io.sluice.actors.subscription.PartitionName;
 import io.sluice.actors.subscription.RangeReader;
 import io.sluice.actors.subscription.SubscriptionException;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.log.ErrorCode;
 import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -68,7 +69,7 @@ final class MemberTopic {
     private final Queues queues;
     private final int initialPartitions;
     private final Map<Integer, Partition> partitions = new HashMap<>();
-    private final Queue<Partition> ready = new ArrayDeque<>();
+    private final Deque<Partition> ready = new ArrayDeque<>();
     private final Set<PendingFetch> waiting = new LinkedHashSet<>();
     private final Set<Integer> unstarted = new LinkedHashSet<>();
     private int workers;
@@ -183,15 +184,19 @@ final class MemberTopic {
                 fetch.worker.owner(),
                 fetch.maxRecords,
                 partition.highlyCompressed ? 1 : fetch.maxBytes,
-                fetch.lockMs);
+                fetch.lockMs,
+                fetch.worker.holdings.takesSuspects());
         member.on(queues.ask(request), answer -> acquired(partition, fetch, answer));
     }
 
     private void acquired(Partition partition, PendingFetch fetch, ShareResponse.Acquired answer) {
         fetch.acquiring = false;
+        if (answer.error() == ErrorCode.NONE) {
+            fetch.worker.holdings.acquired(partition.key, answer.ranges(), answer.suspect(), answer.lockMs());
+        }
         if (!answer.ranges().isEmpty()) {
             fetch.result.complete(new PendingFetch.Granted(partition, answer));
-        } else if (fetch.withdrawn) {
+        } else if (fetch.withdrawn || answer.suspect() == Suspect.WAITS) {
             fetch.result.complete(null);
         } else if (answer.error() == ErrorCode.NONE
                 || answer.isRetriable()
@@ -206,6 +211,9 @@ final class MemberTopic {
         }
         if (answer.error() != ErrorCode.NONE) {
             later(() -> ready(partition));
+        } else if (answer.suspect() == Suspect.WAITS && waiting.isEmpty()) {
+            // The worker must come here first when it holds nothing, or other partitions would keep it busy for ever.
+            ready.addFirst(partition);
         } else if (ended == null) {
             await(partition);
         }

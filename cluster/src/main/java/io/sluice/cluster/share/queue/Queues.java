@@ -10,18 +10,27 @@ import io.sluice.actors.share.ShareResponse;
 import io.sluice.actors.subscription.RecordDecoder;
 import io.sluice.actors.subscription.SubscriptionException;
 import io.sluice.cluster.Node;
+import io.sluice.cluster.config.DeadLetterTopics;
 import io.sluice.cluster.config.GroupConfig;
 import io.sluice.cluster.config.GroupConfigs;
 import io.sluice.cluster.metadata.ClusterFeature;
+import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.security.UserText;
+import io.sluice.cluster.security.acl.Access;
+import io.sluice.cluster.security.acl.Operation;
+import io.sluice.cluster.security.acl.Resource;
 import io.sluice.log.ErrorCode;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** The work queues of a node: one {@link SharedMember} for each share group that has workers here. Callers check the rights. Thread-safe. */
 public final class Queues {
@@ -106,6 +115,20 @@ public final class Queues {
         return new GroupConfigs(node.settings()).of(node.metadata(), group);
     }
 
+    /** The topic need not exist yet. */
+    public String deadLetterTopic(String group) {
+        return new DeadLetterTopics(node.settings(), node.metadata()).of(group);
+    }
+
+    /** Empty if the client may not know the name. The group's own name tells that of a topic which is still to come. */
+    public Optional<String> deadLetterTopic(Access access, String group) {
+        MetadataImage image = node.metadata();
+        return Optional.of(deadLetterTopic(group))
+                .filter(topic -> access.allows(Operation.DESCRIBE, Resource.topic(topic))
+                        || (image.topic(topic).isEmpty()
+                                && !topic.equals(image.groupConfig(group).get(DeadLetterTopics.NAME))));
+    }
+
     /** An engine may have claimed the name since the client's rights were checked. */
     public TopicInfo topic(String name) {
         return node.metadata()
@@ -118,6 +141,23 @@ public final class Queues {
 
     public <R extends ShareResponse> CompletableFuture<R> ask(ShareRequest<R> request) {
         return shares.ask(request, TIMEOUT_MS);
+    }
+
+    /** Repeats a request for up to {@link #TIMEOUT_MS} while its error is temporary. */
+    public <R> CompletableFuture<R> repeat(Supplier<? extends CompletionStage<R>> request, Predicate<R> retriable) {
+        return repeat(request, retriable, timers.nowMs() + TIMEOUT_MS).toCompletableFuture();
+    }
+
+    private <R> CompletionStage<R> repeat(
+            Supplier<? extends CompletionStage<R>> request, Predicate<R> retriable, long untilMs) {
+        return request.get().thenCompose(response -> {
+            if (!retriable.test(response) || timers.nowMs() >= untilMs) {
+                return CompletableFuture.completedFuture(response);
+            }
+            CompletableFuture<Void> pause = new CompletableFuture<>();
+            timers.after(RETRY_MS, () -> pause.complete(null));
+            return pause.thenCompose(over -> repeat(request, retriable, untilMs));
+        });
     }
 
     /** The threads on which the results of workers complete. */

@@ -5,6 +5,7 @@ import io.sluice.actors.share.AcquiredRange;
 import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.share.ShareResponse;
+import io.sluice.actors.share.core.Holdings;
 import io.sluice.actors.subscription.RecordDecoder;
 import io.sluice.actors.subscription.SubscriptionException;
 import io.sluice.cluster.security.UserText;
@@ -37,7 +38,13 @@ public final class Worker {
     private final boolean autoAccept;
     private final RecordDecoder decoder;
     private final Set<ShareKey> partitions = ConcurrentHashMap.newKeySet();
+    final Holdings holdings;
     private PendingFetch fetch;
+
+    /** Goes on with a take that waits until this worker holds nothing; null if none does. */
+    private Runnable parked;
+
+    private Runnable cancelTimer = () -> {};
 
     /** The latest acquisition, until its records go to the client; otherwise null. */
     private volatile PendingFetch.Granted unsent;
@@ -54,6 +61,7 @@ public final class Worker {
             boolean autoAccept,
             RecordDecoder decoder) {
         this.queues = queues;
+        this.holdings = new Holdings(queues.timers::nowMs);
         this.member = member;
         this.registration = registration;
         this.autoAccept = autoAccept;
@@ -95,6 +103,12 @@ public final class Worker {
             queues.timers.execute(() -> result.complete(Optional.empty()));
             return;
         }
+        long waitMs = holdings.waitMs();
+        if (waitMs > 0) {
+            parked = () -> attempt(maxRecords, maxBytes, lockMs, result);
+            cancelTimer = queues.timers.after(waitMs, this::unpark);
+            return;
+        }
         fetch = new PendingFetch(this, registration.topics(), maxRecords, maxBytes, lockMs);
         member.offer(fetch);
         CompletableFuture<?> unused = fetch.result
@@ -110,6 +124,15 @@ public final class Worker {
                             }
                         },
                         queues.timers);
+    }
+
+    private synchronized void unpark() {
+        Runnable waiting = parked;
+        parked = null;
+        if (waiting != null) {
+            cancelTimer.run();
+            waiting.run();
+        }
     }
 
     private CompletionStage<Optional<Deliveries>> read(PendingFetch.Granted granted) {
@@ -162,11 +185,12 @@ public final class Worker {
     private synchronized CompletionStage<Boolean> settle(LockedRecords locked, MemberTopic.Partition partition) {
         if (!locked.overflow.isEmpty()) {
             partition.highlyCompressed = true;
-            undo(partition, locked.overflow);
+            undo(partition.key, locked.overflow);
         }
         if (closed || locked.settled.isEmpty()) {
             return CompletableFuture.completedFuture(!closed);
         }
+        holdings.acknowledged(partition.key, locked.settled);
         return queues.ask(new ShareRequest.Acknowledge(partition.key, owner, locked.settled))
                 .thenApply(answer -> !autoAccept || answer.error() == ErrorCode.NONE);
     }
@@ -182,6 +206,7 @@ public final class Worker {
         if (fetch != null) {
             member.withdraw(fetch);
         }
+        unpark();
     }
 
     /** Applies all ranges or none. The result never fails. */
@@ -191,14 +216,26 @@ public final class Worker {
             if (!closed && topic.name.equals(ack.partition().topic()) && partitions.contains(key)) {
                 var answer = queues.ask(new ShareRequest.Acknowledge(key, owner, ack.ranges()));
                 acknowledging = CompletableFuture.allOf(acknowledging, answer);
+                acknowledged(key, ack);
                 return answer;
             }
         }
         return CompletableFuture.completedFuture(new ShareResponse.Done(ErrorCode.INVALID_RECORD_STATE, null));
     }
 
+    /** The records of an acknowledgement have their outcome. Call this if it was not sent with {@link #acknowledge}. */
+    public void acknowledged(ShareKey key, Ack ack) {
+        holdings.acknowledged(key, ack.ranges());
+        unpark();
+    }
+
     /** Releases the records that are not settled. Their deliveries count, unless they were never {@link #sent}. */
-    public synchronized void close() {
+    public void close() {
+        close(false);
+    }
+
+    /** @param restUnused whether the client says that no program has got the records that are not settled */
+    public synchronized void close(boolean restUnused) {
         if (closed) {
             return;
         }
@@ -206,22 +243,25 @@ public final class Worker {
         interrupt();
         CompletableFuture<?> unused = CompletableFuture.allOf(taking, acknowledging)
                 .exceptionally(failure -> null)
-                .thenComposeAsync(idle -> release(), queues.timers)
+                .thenComposeAsync(idle -> release(restUnused), queues.timers)
                 .whenCompleteAsync((released, failure) -> leave(0), queues.timers);
     }
 
-    private CompletableFuture<Void> release() {
+    private CompletableFuture<Void> release(boolean unused) {
         PendingFetch.Granted last = unsent;
         if (last != null) {
-            undo(last.partition(), last.acquired().ranges());
+            undo(last.partition().key, last.acquired().ranges());
         }
         return CompletableFuture.allOf(partitions.stream()
-                .map(key -> queues.ask(new ShareRequest.Release(key, owner)))
+                .map(key -> queues.ask(new ShareRequest.Release(key, owner, unused)))
                 .toArray(CompletableFuture<?>[]::new));
     }
 
-    private void undo(MemberTopic.Partition partition, List<AcquiredRange> ranges) {
-        CompletableFuture<?> unused = queues.ask(new ShareRequest.Undo(partition.key, owner, ranges));
+    /** Returns records that no client has got, so that their deliveries do not count. */
+    public void undo(ShareKey key, List<AcquiredRange> ranges) {
+        CompletableFuture<?> unused = queues.ask(new ShareRequest.Undo(key, owner, ranges));
+        holdings.returned(key, ranges);
+        unpark();
     }
 
     /** Ends the worker but keeps its locks, and keeps the member in the group for a while. */

@@ -4,6 +4,7 @@ package io.sluice.cluster.backup.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.cluster.backup.catalog.BackupInfo;
+import io.sluice.cluster.notice.Notice;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,7 @@ class ScheduleTest {
     void aFailedBackupIsRepeatedSoonerThanTheInterval(int failures, long waitMs) {
         schedule.load(List.of());
 
-        IntStream.range(0, failures).forEach(i -> schedule.failed(NOW));
+        IntStream.range(0, failures).forEach(i -> schedule.failed(NOW, "no key"));
 
         assertThat(schedule.isDue(NOW + waitMs - 1)).isFalse();
         assertThat(schedule.isDue(NOW + waitMs)).isTrue();
@@ -74,5 +75,21 @@ class ScheduleTest {
 
     private static BackupInfo backup(long timeMs, boolean scheduled) {
         return new BackupInfo("b", timeMs, 0, timeMs, scheduled, false, 0, 0, 0, 0, false);
+    }
+
+    @Test
+    void aFailureIsInTheVerdictUntilABackupSucceeds() {
+        Schedule hourly = new Schedule(3_600_000, -1);
+        hourly.activate(0);
+
+        hourly.failed(1, "the key\nis missing");
+
+        assertThat(hourly.notices(2, true))
+                .extracting(Notice::text)
+                .containsExactly("scheduled backups fail: the key is missing");
+        assertThat(hourly.notices(2, false)).extracting(Notice::text).containsExactly("scheduled backups fail");
+        hourly.succeeded();
+        assertThat(hourly.notices(2, true)).isEmpty();
+        assertThat(hourly.notices(3 * 3_600_000, true)).singleElement().matches(Notice::severe);
     }
 }

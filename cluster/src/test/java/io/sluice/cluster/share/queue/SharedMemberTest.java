@@ -11,6 +11,7 @@ import io.sluice.actors.group.GroupResponse;
 import io.sluice.actors.group.PartitionSet;
 import io.sluice.actors.share.ShareAccess;
 import io.sluice.actors.share.ShareResponse;
+import io.sluice.actors.share.Suspect;
 import io.sluice.actors.subscription.SubscriptionEngine;
 import io.sluice.actors.subscription.SubscriptionException;
 import io.sluice.cluster.Node;
@@ -63,7 +64,8 @@ class SharedMemberTest implements Timers {
                         stub(GroupAccess.class, Map.of("ask", CompletableFuture.completedFuture(assigned))),
                         "subscriptions",
                         SubscriptionEngine.ofNothing()));
-        var refused = new ShareResponse.Acquired(ErrorCode.KAFKA_STORAGE_ERROR, "a limit is reached", 0, List.of());
+        var refused = new ShareResponse.Acquired(
+                ErrorCode.KAFKA_STORAGE_ERROR, "a limit is reached", 0, List.of(), Suspect.NONE);
         ShareAccess shares = stub(ShareAccess.class, Map.of("ask", CompletableFuture.completedFuture(refused)));
         SharedMember member = new SharedMember(new Queues(node, shares, new SimpleMeterRegistry(), this), "g");
 

@@ -22,7 +22,8 @@ const BAR = 100;
 
 /** Topics on one page of the map. */
 const PAGE = 50;
-export const TABS = [['#/', 'Overview'], ['#/transactions', 'Transactions'], ['#/mqtt', 'MQTT clients']];
+export const TABS = [['#/', 'Overview'], ['#/transactions', 'Transactions'], ['#/mqtt', 'MQTT clients'],
+  ['#/backups', 'Backups']];
 
 export function cluster() {
   const facts = h('dl', { class: 'facts' });

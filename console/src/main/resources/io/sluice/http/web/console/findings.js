@@ -22,8 +22,8 @@ const some = (links, all, total = links.length) => [...links.slice(0, NAMED_MAX)
 
 /** Each member is the answer of a route, and is missing if the user may not see it. The worst come first. @param {Record<string, any>} facts @returns {Finding[]} */
 export function findings(facts) {
-  const all = [nodes, partitions, losses, holdups, damage, stores, disks, connectors, copies, queries, transactions, groups]
-    .flatMap((check) => check(facts)).filter(Boolean);
+  const all = [nodes, partitions, losses, notices, holdups, damage, stores, disks, connectors, copies, queries,
+    transactions, groups].flatMap((check) => check(facts)).filter(Boolean);
   return [...all.filter(({ level }) => level === 'bad'), ...all.filter(({ level }) => level !== 'bad')];
 }
 
@@ -56,6 +56,13 @@ function losses({ totals }) {
     link(`${topic}-${partition}`, `#/topics/${encodeURIComponent(topic)}/partitions`));
   return [finding('bad', `${plural(totals.possibleLoss, 'partition')} may have lost records`,
     'Check what they should contain, then run sluice cluster accept-loss.', links.slice(0, NAMED_MAX))];
+}
+
+/** @param {Record<string, any>} facts */
+function notices({ totals }) {
+  return (totals?.notices ?? []).map((/** @type {any} */ { severe, topic, text, advice }) =>
+    finding(severe ? 'bad' : 'warn', text[0].toUpperCase() + text.slice(1), advice,
+      [topic ? link(topic, `#/topics/${encodeURIComponent(topic)}`) : link('backups', '#/backups')]));
 }
 
 /** @param {Record<string, any>} facts */

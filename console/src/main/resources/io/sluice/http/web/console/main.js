@@ -33,6 +33,7 @@ function made() {
   if (section === 'queues') return from('queue.js', ({ queue }) => queue(name));
   if (section === 'transactions') return from('transactions.js', ({ transactions }) => transactions(address));
   if (section === 'mqtt') return from('mqtt.js', ({ mqttClients }) => mqttClients(address));
+  if (section === 'backups') return from('backups.js', ({ backups }) => backups());
   if (section === 'nodes' && name) return from('node.js', ({ node }) => node(name));
   if (section === 'map') return from('map.js', ({ page }) => page(name, rest[0]));
   if (section === 'access') return from('access.js', ({ page }) => page(name, address));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /** Who is logged in: the login page, the name in the header, and the warning about open ports. */
 import { call } from './api.js';
-import { field, h, mark, renew, say } from './dom.js';
+import { announce, field, h, mark, renew, say } from './dom.js';
 import { problemLine } from './forms.js';
 import { samples } from './samples.js';
 
@@ -34,7 +34,8 @@ export function showSession() {
 
 /** A login by certificate has no end, and only the browser can drop it. @param {{ name: string, ends: boolean }} who */
 function account({ name, ends }) {
-  const logOut = () => call('DELETE', 'v1/session').finally(() => location.reload());
+  const logOut = () => call('DELETE', 'v1/session').then(() => location.reload(),
+    (error) => (error.status === 401 ? location.reload() : announce(`The log-out has failed. ${error.message}`, 'bad')));
   return h('p', null, h('span', { title: name }, name), ends && h('button', { type: 'button', class: 'link', onclick: logOut }, 'Log out'));
 }
 

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 /** The settings of a topic, a queue or a node, the important ones first. */
 import { call, get } from './api.js';
+import { dependents } from './dependents.js';
 import { announce, dialog, field, h, say, Table } from './dom.js';
+import { plural } from './format.js';
 import { formOf, problemLine } from './forms.js';
 import { readable, unitHint, written } from './readable.js';
 import { may } from './rights.js';
 
 /** @typedef {{ name: string, value: string | null, source: string, meaning: string, effect: string }} Setting */
 
+const DEFAULT_RETENTION_MS = 7 * 24 * 3_600_000;
 const OWN = ['topic', 'group'];
 const SOURCES = {
   topic: 'this topic', group: 'this queue', default: 'default', static_broker: 'broker configuration', dynamic_broker: 'broker (changed while running)', dynamic_default_broker: 'all brokers (changed while running)',
@@ -84,7 +87,26 @@ export function settings(kind, path, firstOf) {
     return box;
   }
 
-  async function set(/** @type {string} */ key, /** @type {string | null} */ value) {
+  /** Asks first if a new retention would delete records. @param {string} key @param {string | null} value */
+  async function set(key, value) {
+    const records = kind === 'topic' && key === 'retention.ms' ? await olderThan(value) : 0;
+    if (!records) return store(key, value);
+    const consequence = `${plural(records, 'record')} are older than that, and will be deleted. This can't be undone.`;
+    dialog('Delete old records?', formOf(() => store(key, value),
+      [h('p', null, consequence), dependents(decodeURIComponent(path.split('/').at(-1)))],
+      h('button', { class: 'danger' }, 'Change the retention')));
+  }
+
+  /** The count needs the right to delete records, and a topic that is not only compacted. @param {string | null} ms */
+  async function olderThan(ms) {
+    const age = Number(ms ?? DEFAULT_RETENTION_MS);
+    if (!(age >= 0)) return 0;
+    const before = { timestamp: Math.max(0, Date.now() - age) };
+    const { partitions = [] } = await call('POST', `${path}/purge?validate=true`, { before }).catch(() => ({}));
+    return partitions.reduce((/** @type {number} */ sum, /** @type {any} */ { deleted }) => sum + deleted, 0);
+  }
+
+  async function store(/** @type {string} */ key, /** @type {string | null} */ value) {
     await call('PATCH', path, { configs: { [key]: value } });
     announce(value === null ? `${key} was reset to its default.` : `${key} is now ${readable(key, value) ?? value}.`);
     await load();

@@ -300,7 +300,8 @@ class Tail {
     this.#showUnread();
     this.#empty.hidden = length > 0;
     say(this.#empty, this.#whyEmpty());
-    const searched = this.#past?.hasOlder && !this.#searching && this.#wanted < SHOWN_MAX;
+    const hasMore = this.#past?.hasOlder || this.#past?.records(this.#wanted + 1).length > this.#wanted;
+    const searched = hasMore && !this.#searching && this.#wanted < SHOWN_MAX;
     this.#more.hidden = !this.#full && !searched;
     say(this.#more, this.#full ? `Next ${SHOWN_MAX} records` : this.#query ? 'Search older records' : 'Older records');
     say(this.#pause, this.#paused ? 'Resume' : 'Pause');
@@ -322,6 +323,7 @@ class Tail {
   #whyEmpty() {
     if (!this.#started) return 'Nothing was read.';
     if (this.#searching) return this.#query ? 'Searching…' : 'Reading…';
+    if (this.#query && this.#form.from.value !== 'newest') return 'No match so far. Matches appear here.';
     if (this.#query) return 'No record matches. New ones that match appear here.';
     if (!this.#transactions.hidden) return 'No committed records to show yet.';
     return this.#past?.isComplete ? 'No records yet. New ones appear here.' : 'Waiting for new records.';
@@ -343,6 +345,9 @@ class Tail {
     const figures = [plural(this.#list.length, 'record')];
     if (this.#started && !this.#paused) figures.push(rate(this.#rate));
     if (this.#searching && this.#past?.progress) figures.push(this.#past.progress);
+    if (this.#wanted === SHOWN_MAX && this.#past?.records(SHOWN_MAX).length === SHOWN_MAX) {
+      figures.push('older ones are not shown');
+    }
     if (this.#skipped > 0) figures.push(`${count(this.#skipped)} skipped`);
     if (this.#query && this.#past && !this.#past.isComplete) figures.push(`searched the newest ${count(this.#past.depth)} of each partition`);
     say(this.#figures, figures.map((part) => ` · ${part}`).join(''));

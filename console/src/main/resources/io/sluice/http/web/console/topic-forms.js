@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /** Dialogs that create and delete topics, and delete records. */
 import { call, topicPath } from './api.js';
+import { dependents } from './dependents.js';
 import { announce, choice, dialog, field, h, say } from './dom.js';
 import { confirmed, formOf, problemLine } from './forms.js';
 import { count, plural } from './format.js';
@@ -50,6 +51,7 @@ export function deleteTopic(/** @type {string} */ name) {
   const entry = samples.topic(name).value;
   confirmed(`Delete ${name}?`, name, 'Delete topic', [
     h('p', null, 'This deletes the topic ', h('strong', null, name), entry?.records == null ? ' and all of its records' : ` and its ${plural(entry.records, 'record')}`, ` on all nodes${entry?.tier ? ' and in the object store' : ''}. It can't be undone.`),
+    dependents(name),
   ], async (go) => {
     await call('DELETE', topicPath(name));
     announce(`${name} was deleted.`);
@@ -102,7 +104,7 @@ export function purgeTopic(/** @type {string} */ name) {
   }
 
   look();
-  confirmed(`Delete records of ${name}`, name, 'Delete records', [controls], async () => {
+  confirmed(`Delete records of ${name}`, name, 'Delete records', [controls, dependents(name)], async () => {
     if (!offsets) throw new Error('Choose first which records to delete.');
     const done = (await call('POST', topicPath(name, '/purge'), { before: { offsets } })).partitions;
     announce(`${count(done.reduce((/** @type {number} */ sum, /** @type {{ deleted: number }} */ each) => sum + each.deleted, 0))} records of ${name} were deleted.`);

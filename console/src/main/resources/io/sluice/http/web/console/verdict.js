@@ -39,7 +39,7 @@ export function verdict() {
       mark(element, 'data-level', level);
       say(title, { bad: 'The cluster is in trouble', warn: 'The cluster needs attention', good: isRestricted() ? 'All that you may see is healthy' : 'The cluster is healthy', unknown: 'Checking…' }[level]);
       say(checked, found.length ? plural(found.length, 'finding')
-        : `Nodes, partitions, disks, groups, transactions, connectors and queries${lastCheck(facts.scrub)}`);
+        : `Nodes, partitions, disks, backups, groups, transactions, connectors and queries${lastCheck(facts.scrub)}`);
       list.hidden = !found.length;
       renew(list, found, item);
       renew(notes, redundancy(samples.cluster, samples.nodes), (note) => h('p', null, note));

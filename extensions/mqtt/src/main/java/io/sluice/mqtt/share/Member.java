@@ -170,7 +170,7 @@ final class Member implements SharedSubscription {
         List<AcquiredRange> rest = prefetched.trim(messages);
         if (!rest.isEmpty()) {
             all.returned.add(rest.size());
-            CompletableFuture<?> unused = group.queues.ask(new ShareRequest.Undo(prefetched.key, worker.owner(), rest));
+            worker.undo(prefetched.key, rest);
         }
         prefetched = prefetched.hasUnsent() ? prefetched : null;
     }

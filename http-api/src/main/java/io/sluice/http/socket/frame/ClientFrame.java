@@ -56,7 +56,8 @@ public sealed interface ClientFrame {
 
     record Resume(String id) implements ClientFrame {}
 
-    record Unsubscribe(String id) implements ClientFrame {}
+    /** @param restUnused of a worker: no program has got the records that it has not acknowledged */
+    record Unsubscribe(String id, boolean restUnused) implements ClientFrame {}
 
     /**
      * Credit for records and bytes.

@@ -50,7 +50,7 @@ final class ClientFrameReader {
             "commit",
             Set.of("positions"),
             "ack",
-            Set.of("topic", "partition", "accept", "release", "reject", "renew", "delay"),
+            Set.of("topic", "partition", "accept", "release", "reject", "renew", "unused", "abandon", "delay"),
             "seek",
             Set.of("positions"),
             "pause",
@@ -58,7 +58,7 @@ final class ClientFrameReader {
             "resume",
             Set.of(),
             "unsubscribe",
-            Set.of());
+            Set.of("rest_unused"));
 
     static final Map<String, Encoding> ENCODINGS =
             Map.of("utf8", Encoding.UTF8, "base64", Encoding.BASE64, "json", Encoding.JSON, "schema", Encoding.SCHEMA);
@@ -81,6 +81,7 @@ final class ClientFrameReader {
     private From from = new From.At(StartPosition.latest());
     private boolean caughtUp;
     private boolean conflate;
+    private boolean restUnused;
     private String filter;
     private Set<String> fields;
     private SlowReaderPolicy policy = SlowReaderPolicy.PAUSE;
@@ -143,7 +144,8 @@ final class ClientFrameReader {
             case "bytes" -> bytes = tokens.number(name, FrameTokens.MAX_NUMBER);
             case "topic" -> topic = TopicsReader.topic(name, tokens.string(name, 1, Integer.MAX_VALUE), tokens);
             case "partition" -> partition = (int) tokens.number(name, Integer.MAX_VALUE);
-            case "accept", "release", "reject", "renew" -> ranges(name);
+            case "accept", "release", "reject", "renew", "unused", "abandon" -> ranges(name);
+            case "rest_unused" -> restUnused = tokens.flag(name);
             case "delay" -> delayMs = tokens.number(name, FrameTokens.MAX_NUMBER);
             case "positions" -> positions = TopicsReader.positions(in, tokens, name);
             case "sql", "parameters", "settings", "variables", "run", "position", "delivered" -> {
@@ -255,7 +257,7 @@ final class ClientFrameReader {
             case "ack" -> ack();
             case "pause" -> new ClientFrame.Pause(id);
             case "resume" -> new ClientFrame.Resume(id);
-            default -> new ClientFrame.Unsubscribe(id);
+            default -> new ClientFrame.Unsubscribe(id, restUnused);
         };
     }
 

@@ -96,7 +96,7 @@ public final class Frames {
             case 5 -> new ClientFrame.Seek(id, randomPositions(random));
             case 6 -> new ClientFrame.Pause(id);
             case 7 -> new ClientFrame.Resume(id);
-            default -> new ClientFrame.Unsubscribe(id);
+            default -> new ClientFrame.Unsubscribe(id, false);
         };
     }
 

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.actors.share;
+
+/**
+ * Where a partition ended when a queue was created, as far as this node knows. The queue starts at the earlier of both places.
+ *
+ * @param offset {@link Long#MAX_VALUE} for the present end
+ * @param sinceMs the first record with this timestamp or a later one; {@link #NO_TIME} if the offset is exact
+ */
+public record QueueStart(long offset, long sinceMs) {
+    public static final long NO_TIME = -1;
+    public static final QueueStart NOW = new QueueStart(Long.MAX_VALUE, NO_TIME);
+}

@@ -1,0 +1,57 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.deploy.command;
+
+import io.sluice.cluster.security.EngineResources;
+import io.sluice.cluster.security.UserText;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.errors.ApiException;
+
+/** Finds what would miss the records of a topic, before a command deletes them. */
+final class Dependents {
+    private Dependents() {}
+
+    /** For each topic that has any, a clause that names its queries and sinks, and the groups with unread records. */
+    static Map<String, String> of(Connection connection, Admin admin, List<String> topics) throws Exception {
+        Map<String, SortedSet<String>> names = new TreeMap<>();
+        try {
+            for (GroupListing listing : connection.await(admin.listGroups().all())) {
+                String group = listing.groupId();
+                boolean share = listing.type().equals(Optional.of(GroupType.SHARE));
+                new AnyGroup(connection, admin, group, share).progress().forEach((partition, progress) -> {
+                    if (topics.contains(partition.topic())
+                            && (isEngine(group) || progress.lag().orElse(1L) > 0)) {
+                        names.computeIfAbsent(partition.topic(), any -> new TreeSet<>())
+                                .add(name(group, share));
+                    }
+                });
+            }
+        } catch (ApiException unknown) {
+            topics.forEach(topic ->
+                    names.computeIfAbsent(topic, any -> new TreeSet<>()).add("groups that could not be checked"));
+        }
+        Map<String, String> clauses = new TreeMap<>();
+        names.forEach((topic, readers) ->
+                clauses.put(topic, ", which is read by " + ClusterStatus.some(List.copyOf(readers))));
+        return clauses;
+    }
+
+    private static boolean isEngine(String group) {
+        return group.startsWith(EngineResources.QUERY_PREFIX) || group.startsWith("connect-");
+    }
+
+    private static String name(String group, boolean share) {
+        if (group.startsWith(EngineResources.QUERY_PREFIX)) {
+            return "the query "
+                    + group.substring(EngineResources.QUERY_PREFIX.length()).replaceFirst("_query$", "");
+        }
+        return (share ? "the queue " : "the group ") + UserText.quoted(group);
+    }
+}

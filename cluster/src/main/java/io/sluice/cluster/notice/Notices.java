@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.cluster.notice;
+
+import io.sluice.cluster.Node;
+import io.sluice.cluster.backup.job.BackupService;
+import io.sluice.cluster.config.TopicConfigs;
+import io.sluice.cluster.leadership.ReportedReplicas;
+import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
+import io.sluice.cluster.retention.MissedRecords;
+import io.sluice.cluster.security.acl.Access;
+import io.sluice.cluster.security.acl.Operation;
+import io.sluice.cluster.security.acl.Resource;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Collects the notices of one node. It looks at every partition that the node leads. */
+public final class Notices {
+    private static final int SHOWN_MAX = 20;
+
+    private Notices() {}
+
+    /** Those that a client may see, the severe ones first. */
+    public static List<Notice> of(Node node, Access access) {
+        if (!access.allows(Operation.DESCRIBE, Resource.CLUSTER)) {
+            return List.of();
+        }
+        return Stream.of(
+                        node.findService(BackupService.class).stream()
+                                .flatMap(backups -> backups.notices(access.allows(Operation.ALTER, Resource.CLUSTER))),
+                        stoppedWrites(node),
+                        node.findService(MissedRecords.class).stream().flatMap(MissedRecords::notices))
+                .flatMap(notices -> notices)
+                .filter(notice ->
+                        notice.topic().isEmpty() || access.allows(Operation.DESCRIBE, Resource.topic(notice.topic())))
+                .limit(SHOWN_MAX)
+                .toList();
+    }
+
+    private static Stream<Notice> stoppedWrites(Node node) {
+
+        TopicConfigs configs = new TopicConfigs(node.settings());
+        Set<Integer> live = node.liveBrokers();
+        return node.metadata().topics().values().stream()
+                .filter(topic -> lacksReplicas(node, topic, live, configs))
+                .map(topic -> new Notice(
+                        Notice.Kind.WRITES,
+                        true,
+                        topic.name(),
+                        "writes to " + topic.name()
+                                + " have stopped, because fewer replicas are in sync than min.insync.replicas",
+                        "Start the missing nodes, or lower that setting."));
+    }
+
+    private static boolean lacksReplicas(Node node, TopicInfo topic, Set<Integer> live, TopicConfigs configs) {
+        return topic.partitions().stream().anyMatch(partition -> {
+            List<Integer> acknowledging = node.leader(topic.id(), partition.partition()) == null
+                    ? null
+                    : node.inSync(topic.id(), partition.partition());
+            ReportedReplicas replicas =
+                    acknowledging == null ? null : ReportedReplicas.of(partition, node.id(), live, acknowledging);
+            return replicas != null
+                    && replicas.underReplicated()
+                    && replicas.inSync().size() < configs.minInsyncReplicas(node.metadata(), topic.configs());
+        });
+    }
+}
