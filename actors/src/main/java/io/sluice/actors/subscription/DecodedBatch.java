@@ -3,11 +3,13 @@ package io.sluice.actors.subscription;
 
 import io.sluice.log.batch.Record;
 import java.lang.ref.WeakReference;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
@@ -44,6 +46,11 @@ public final class DecodedBatch {
     private final long compactedBelow;
     private final Map<Object, Encoding> encodings = new ConcurrentHashMap<>(2);
     private volatile Growth growth;
+
+    /** For the two {@link BatchTally} of a node. */
+    final AtomicInteger waitingFor = new AtomicInteger();
+
+    final AtomicInteger handedTo = new AtomicInteger();
 
     /**
      * @param fromOffset the first offset that the batch speaks for: its base offset, or less where compaction has removed what was before it
@@ -211,5 +218,30 @@ public final class DecodedBatch {
     @Override
     public String toString() {
         return "batch [" + fromOffset + ", " + nextOffset + ") of " + records.size() + " records";
+    }
+
+    /** The memory of one record, as {@link #sizeInBytes} counts it. */
+    public static long sizeOf(Record record) {
+        long bytes = RECORD_OVERHEAD_BYTES + sizeOf(record.key()) + sizeOf(record.value());
+        for (Record.Header header : record.headers()) {
+            bytes += HEADER_OVERHEAD_BYTES + sizeOf(header.value());
+        }
+        return bytes;
+    }
+
+    private static long sizeOf(ByteBuffer bytes) {
+        return bytes == null ? 0 : bytes.remaining();
+    }
+
+    /** How many of the first records fit into so many bytes; at least one. */
+    public static int fitting(List<Record> records, long maxBytes) {
+        int count = 1;
+        for (long bytes = sizeOf(records.get(0)); count < records.size(); count++) {
+            bytes += sizeOf(records.get(count));
+            if (bytes > maxBytes) {
+                break;
+            }
+        }
+        return count;
     }
 }

@@ -72,4 +72,12 @@ record SubscribedPartition(UUID topicId, PartitionName name) {
             }
         }
     }
+
+    /** The topics whose new partitions a request follows. */
+    static List<String> wholeTopics(SubscriptionRequest request) {
+        return request.topics().stream()
+                .filter(selection -> selection.partitions().isEmpty())
+                .map(TopicSelection::topic)
+                .toList();
+    }
 }

@@ -26,6 +26,7 @@ public final class SubscriptionEngine implements Subscriptions {
     private final Executor coldReads;
     private final BatchDecoder decoder;
     private final SharedBatches shared;
+    private final ReaderMemory memory;
     private final Scanners scanners;
     private final LeaderEnds ends;
     private final TopicGrowth growth;
@@ -55,6 +56,7 @@ public final class SubscriptionEngine implements Subscriptions {
         this.decoder = new BatchDecoder(settings.maxDecompressedBytes());
         Wakeups.Timing timing = timing(settings, blocking);
         this.shared = new SharedBatches(settings.sharedBytes(), timing, meters);
+        this.memory = new ReaderMemory(settings.memoryBytes(), meters);
         this.scanners = new Scanners(settings.sharedBytes(), new ScanTiming(timing, blocking), meters);
         this.ends = new LeaderEnds(directory, remote, blocking);
         this.growth = new TopicGrowth(directory);
@@ -72,6 +74,7 @@ public final class SubscriptionEngine implements Subscriptions {
         this.coldReads = engine.coldReads;
         this.decoder = engine.decoder;
         this.shared = engine.shared;
+        this.memory = engine.memory;
         this.scanners = engine.scanners;
         this.ends = engine.ends;
         this.growth = engine.growth;
@@ -131,7 +134,7 @@ public final class SubscriptionEngine implements Subscriptions {
             LongSupplier end) {
         record Identity(Object replica, Isolation isolation, RecordDecoder decoder) {}
         String topic = partition.name().topic();
-        boolean decoded = !recordDecoder.equals(RecordDecoder.NONE);
+        boolean decoded = decodes();
         return new ReaderSource(
                 new TopicPartition(partition.topicId(), topic, partition.name().partition()),
                 new Identity(replica, isolation, recordDecoder),
@@ -200,6 +203,19 @@ public final class SubscriptionEngine implements Subscriptions {
                 leader,
                 () -> new RemotePartitionReader(partition, isolation, leader, remote, decoder, blocking, shared),
                 () -> Long.MAX_VALUE);
+    }
+
+    boolean decodes() {
+        return !recordDecoder.equals(RecordDecoder.NONE);
+    }
+
+    /** False for the node's own readers, which no limit of subscribers may stop. */
+    boolean isCounted() {
+        return counted;
+    }
+
+    ReaderMemory memory() {
+        return memory;
     }
 
     Scanners scanners() {

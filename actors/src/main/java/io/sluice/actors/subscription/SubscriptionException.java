@@ -36,6 +36,8 @@ public final class SubscriptionException extends RuntimeException {
 
         /** The subscriber was too slow and had chosen {@link SlowReaderPolicy#CLOSE}. */
         SLOW_READER,
+        /** The subscriber has stalled with records in its hands, and others need that memory. It may come back at once. */
+        EVICTED,
 
         /** The stored records can't be decoded, or they are damaged and no good copy exists. */
         CORRUPT_BATCH,
@@ -111,7 +113,7 @@ public final class SubscriptionException extends RuntimeException {
                 && !known.damage.lost();
     }
 
-    private static Throwable unwrapped(Throwable failure) {
+    static Throwable unwrapped(Throwable failure) {
         return failure instanceof CompletionException ? failure.getCause() : failure;
     }
 
@@ -122,5 +124,20 @@ public final class SubscriptionException extends RuntimeException {
     /** Id of the broker to connect to; {@link #NO_BROKER} if there is none. */
     public int leader() {
         return leader;
+    }
+
+    static SubscriptionException unavailable(PartitionName partition) {
+        long seconds = SubscriptionSettings.LOOKUP_INTERVAL
+                .multipliedBy(SubscriptionSettings.MAX_LOOKUPS)
+                .toSeconds();
+        return new SubscriptionException(
+                Code.LEADER_NOT_AVAILABLE,
+                "no leader or replica of " + partition + " was available for " + seconds + " s");
+    }
+
+    static SubscriptionException beyondEnd(PartitionName partition, long offset, long end) {
+        return new SubscriptionException(
+                Code.OFFSET_OUT_OF_RANGE,
+                "offset " + offset + " of " + partition + " is beyond the end of the log, " + end);
     }
 }

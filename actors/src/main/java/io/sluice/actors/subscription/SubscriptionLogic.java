@@ -8,17 +8,18 @@ import akka.stream.stage.AsyncCallback;
 import akka.stream.stage.TimerGraphStageLogic;
 import io.sluice.actors.subscription.SubscriptionException.Code;
 import io.sluice.actors.subscription.core.CoreSettings;
+import io.sluice.actors.subscription.core.Handover;
 import io.sluice.actors.subscription.core.ReadOrder;
 import io.sluice.actors.subscription.core.SubscriptionCore;
 import io.sluice.actors.subscription.index.IndexedSubscriber;
 import io.sluice.actors.subscription.index.ReaderSource;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -32,7 +33,8 @@ import java.util.function.Predicate;
 final class SubscriptionLogic extends TimerGraphStageLogic {
     private enum Timer {
         REVIEW,
-        PROGRESS
+        PROGRESS,
+        MEMORY
     }
 
     private final SubscriptionEngine engine;
@@ -43,8 +45,11 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
     private final List<PartitionSlot> slots = new ArrayList<>();
     private SubscriptionCore core;
     private IndexedSubscriber subscriber;
+    private MemoryWatch memory;
+    private int admitted;
     private DeliveredPositions positions;
     private final Map<PartitionName, Long> starts = new HashMap<>();
+    private final List<String> wholeTopics;
     private final Runnable grown;
     private boolean paused;
     private boolean entered;
@@ -60,6 +65,7 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
         this.engine = engine;
         this.request = request;
         this.out = out;
+        this.wholeTopics = SubscribedPartition.wholeTopics(request);
         this.onStream = createAsyncCallback(this::run);
         this.grown = () -> onStream.invoke(this::grow);
         this.control = new RunningSubscription(onStream::invoke, this);
@@ -89,6 +95,7 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
     }
 
     private void begin(List<SubscribedPartition> partitions) {
+        admit(partitions.size());
         int most = engine.settings().bufferBytes();
         int buffer = request.bufferBytes() == SubscriptionRequest.DEFAULT_BUFFER
                 ? most
@@ -104,6 +111,7 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
                 request.filter(),
                 positions::moved,
                 engine.meters());
+        memory = new MemoryWatch(engine, core, request.policy());
         subscriber = engine.scanners().subscriber(request.filter(), buffer);
         control.deliver(positions, subscriber);
         for (SubscribedPartition partition : partitions) {
@@ -115,14 +123,14 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
                 lookUp(slot);
             }
         }
-        wholeTopics().forEach(topic -> engine.growth().watch(topic, partitionsOf(topic), grown));
+        wholeTopics.forEach(topic -> engine.growth().watch(topic, partitionsOf(topic), grown));
     }
 
-    private List<String> wholeTopics() {
-        return request.topics().stream()
-                .filter(selection -> selection.partitions().isEmpty())
-                .map(TopicSelection::topic)
-                .toList();
+    private void admit(int partitions) {
+        if (engine.isCounted()) {
+            admitted += partitions;
+            engine.memory().admit(partitions);
+        }
     }
 
     private int partitionsOf(String topic) {
@@ -133,7 +141,7 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
 
     /** Takes up what a whole topic has got since. */
     private void grow() {
-        for (String topic : wholeTopics()) {
+        for (String topic : wholeTopics) {
             PartitionDirectory.Topic now = engine.directory().topic(topic);
             int known = partitionsOf(topic);
             boolean same = now != null
@@ -145,6 +153,7 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
     }
 
     private void add(SubscribedPartition partition) {
+        admit(1);
         int index = core.add(partition.name());
         positions.add(partition);
         PartitionSlot slot = slot(index, partition, true);
@@ -163,11 +172,13 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
 
     @Override
     public void postStop() {
-        wholeTopics().forEach(topic -> engine.growth().forget(topic, grown));
+        wholeTopics.forEach(topic -> engine.growth().forget(topic, grown));
         slots.forEach(PartitionSlot::close);
         if (core != null) {
             core.close();
+            memory.close();
         }
+        engine.meters().partitions.addAndGet(-admitted);
         if (entered) {
             engine.left();
         }
@@ -297,13 +308,7 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
         if (slot.lookups > SubscriptionSettings.MAX_LOOKUPS && slot.damage != null) {
             fail(slot.damage);
         } else if (slot.lookups > SubscriptionSettings.MAX_LOOKUPS) {
-            fail(new SubscriptionException(
-                    Code.LEADER_NOT_AVAILABLE,
-                    "no leader or replica of " + slot.partition.name() + " was available for "
-                            + SubscriptionSettings.LOOKUP_INTERVAL
-                                    .multipliedBy(SubscriptionSettings.MAX_LOOKUPS)
-                                    .toSeconds()
-                            + " s"));
+            fail(SubscriptionException.unavailable(slot.partition.name()));
         } else {
             scheduleOnce(new PartitionSlot.LookUp(slot), SubscriptionSettings.LOOKUP_INTERVAL);
         }
@@ -393,6 +398,7 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
         boolean began = true;
         while (began && !ended) {
             deliver();
+            memory.restrict(isAvailable(out));
             began = false;
             ReadOrder order = core.nextRead();
             while (order != null) {
@@ -401,6 +407,10 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
                 order = ended ? null : core.nextRead();
             }
         }
+        Duration look = ended ? null : memory.nextLook();
+        if (look != null) {
+            scheduleOnce(Timer.MEMORY, look);
+        }
         if (!ended && core.needsReview() && !isTimerActive(Timer.REVIEW)) {
             scheduleOnce(Timer.REVIEW, engine.settings().slowAfter().dividedBy(2));
         }
@@ -408,8 +418,9 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
 
     private void deliver() {
         if (isAvailable(out)) {
-            SubscriptionEvent event = core.poll();
+            SubscriptionEvent event = core.poll(engine.isCounted() ? memory.handover : Handover.WHOLE);
             if (event != null) {
+                memory.delivered();
                 if (event instanceof SubscriptionEvent.Records records) {
                     engine.meters().records.add(records.records().size());
                 }
@@ -419,14 +430,25 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
     }
 
     private void begin(ReadOrder order) {
+        if (!engine.isCounted() || core.isLive(order.partition())) {
+            read(order, () -> {});
+            return;
+        }
+        CompletableFuture<Void> permit = memory.permit();
+        later(permit, (granted, never) -> read(order, () -> memory.read(permit)));
+    }
+
+    private void read(ReadOrder order, Runnable taken) {
         PartitionSlot slot = slots.get(order.partition());
         if (slot.reader == null) {
+            taken.run();
             core.lost(order);
             return;
         }
-        later(
-                slot.reader.read(order.offset(), order.maxBytes()),
-                (read, broken) -> finished(slot, order, read, broken));
+        later(slot.reader.read(order.offset(), order.maxBytes()), (read, broken) -> {
+            taken.run();
+            finished(slot, order, read, broken);
+        });
     }
 
     private void finished(PartitionSlot slot, ReadOrder order, PartitionRead read, Throwable broken) {
@@ -461,10 +483,7 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
                     slot.reader.offsetOf(StartPosition.earliest()),
                     (start, unknown) -> restartsAt(slot, order, start, unknown));
         } else {
-            fail(new SubscriptionException(
-                    Code.OFFSET_OUT_OF_RANGE,
-                    "offset " + order.offset() + " of " + slot.partition.name() + " is beyond the end of the log, "
-                            + logEndOffset));
+            fail(SubscriptionException.beyondEnd(slot.partition.name(), order.offset(), logEndOffset));
         }
     }
 
@@ -529,6 +548,8 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
                 lookUp(lookUp.slot());
             } else if (key instanceof PartitionSlot.Recheck recheck) {
                 recheck(recheck.slot());
+            } else if (key == Timer.MEMORY) {
+                memory.look(isAvailable(out));
             } else if (key == Timer.REVIEW) {
                 core.review();
             } else if (key == Timer.PROGRESS && !control.fetchesProgress()) {
@@ -554,11 +575,8 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
         if (future.isDone() && !future.isCompletedExceptionally()) {
             then.accept(future.join(), null);
         } else {
-            stage.whenComplete((value, cause) -> onStream.invoke(() -> then.accept(value, unwrapped(cause))));
+            stage.whenComplete((value, cause) ->
+                    onStream.invoke(() -> then.accept(value, SubscriptionException.unwrapped(cause))));
         }
-    }
-
-    private static Throwable unwrapped(Throwable cause) {
-        return cause instanceof CompletionException && cause.getCause() != null ? cause.getCause() : cause;
     }
 }

@@ -16,6 +16,21 @@ public final class SubscriptionMeters {
     /** Memory of records that wait for demand, of all subscriptions; what several hold is counted for each. */
     public final AtomicLong bufferedBytes = new AtomicLong();
 
+    /** The batches that wait in subscriptions. */
+    public final BatchTally waiting = new BatchTally(batch -> batch.waitingFor);
+
+    /** The batches that subscribers may still be encoding or sending. */
+    public final BatchTally handedOver = new BatchTally(batch -> batch.handedTo);
+
+    /** The partitions of all subscriptions. */
+    public final AtomicLong partitions = new AtomicLong();
+
+    /** Times that a subscription gave back what it had read. */
+    public final LongAdder shed = new LongAdder();
+
+    /** Stalled subscriptions that were ended, because others needed their memory. */
+    public final LongAdder evicted = new LongAdder();
+
     /** Times that a subscription had no room to read on. */
     public final LongAdder pauses = new LongAdder();
 

@@ -8,6 +8,7 @@ import java.time.Duration;
  *
  * @param bufferBytes {@code sluice.subscription.buffer.bytes}: memory of records that wait for one subscriber
  * @param sharedBytes {@code sluice.subscription.shared.bytes}: memory of decoded batches kept for several subscribers of a partition
+ * @param memoryBytes see {@link ReaderMemory}
  * @param maxSubscriptions {@code sluice.subscriptions.max}
  * @param slowAfter {@code sluice.subscription.slow.ms}: who lags for so long does not keep up
  * @param linger {@code sluice.subscription.linger.ms}: the longest pause between two times that many subscribers of a partition are woken
@@ -16,12 +17,13 @@ import java.time.Duration;
 public record SubscriptionSettings(
         int bufferBytes,
         long sharedBytes,
+        long memoryBytes,
         int maxSubscriptions,
         Duration slowAfter,
         Duration linger,
         int maxDecompressedBytes) {
     public static final SubscriptionSettings DEFAULTS = new SubscriptionSettings(
-            256 << 10, 32L << 20, 10_000, Duration.ofSeconds(1), Duration.ofMillis(40), 100 << 20);
+            256 << 10, 32L << 20, 512L << 20, 10_000, Duration.ofSeconds(1), Duration.ofMillis(40), 100 << 20);
 
     /** What one read brings, if batches are no larger. */
     static final int READ_BYTES = 128 << 10;

@@ -106,7 +106,7 @@ final class LogRig implements PartitionObserver, PartitionDirectory, AutoCloseab
 
     static SubscriptionSettings settings(int bufferBytes, int maxSubscriptions, Duration slowAfter) {
         return new SubscriptionSettings(
-                bufferBytes, 1 << 20, maxSubscriptions, slowAfter, Duration.ofMillis(20), 1 << 20);
+                bufferBytes, 1 << 20, 512L << 20, maxSubscriptions, slowAfter, Duration.ofMillis(20), 1 << 20);
     }
 
     /** The whole topic. */

@@ -2,6 +2,7 @@
 package io.sluice.cluster.metrics;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.actors.subscription.ReaderMemory;
 import io.sluice.actors.subscription.SubscriptionMeters;
 import io.sluice.actors.subscription.snapshot.SnapshotMeters;
 
@@ -54,6 +55,18 @@ public final class SubscriptionMetrics {
                 "reads served from records that another subscription had read or was reading",
                 meters.sharedHits);
         metrics.counter("subscription.shared.misses", "reads from the log", meters.sharedMisses);
+        metrics.gauge(
+                "subscription.memory.bytes",
+                "memory of the subscriptions' partitions, and of the batches that they hold",
+                () -> ReaderMemory.used(meters));
+        metrics.counter(
+                "subscription.memory.shed",
+                "times that a stalled subscription gave back what it had read",
+                meters.shed);
+        metrics.counter(
+                "subscription.memory.evicted",
+                "stalled subscribers that were disconnected to make room for large records",
+                meters.evicted);
         metrics.gauge(
                 "subscription.shared.bytes",
                 "memory used by decoded batches that are kept for other subscriptions",

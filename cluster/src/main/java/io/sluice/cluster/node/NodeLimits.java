@@ -15,6 +15,7 @@ public final class NodeLimits {
         return new SubscriptionSettings(
                 settings.subscriptionBufferBytes(),
                 settings.subscriptionSharedBytes(),
+                readerBytes(settings),
                 settings.subscriptionsMax(),
                 Duration.ofMillis(settings.subscriptionSlowMs()),
                 Duration.ofMillis(settings.subscriptionLingerMs()),
@@ -43,5 +44,10 @@ public final class NodeLimits {
                 settings.partitionsMax(),
                 Math.max(1, settings.logCleanerThreads()),
                 settings.intValue("sluice.controller.requests.max"));
+    }
+
+    private static long readerBytes(BrokerSettings settings) {
+        long bytes = settings.longValue("sluice.subscription.memory.bytes");
+        return bytes > 0 ? Math.max(bytes, 1 << 20) : Runtime.getRuntime().maxMemory() / 2;
     }
 }

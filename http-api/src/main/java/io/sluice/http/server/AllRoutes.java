@@ -4,6 +4,7 @@ package io.sluice.http.server;
 import akka.stream.javadsl.Source;
 import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.cluster.Node;
+import io.sluice.cluster.node.NodeLimits;
 import io.sluice.cluster.produce.RecordProducer;
 import io.sluice.cluster.produce.Transactions;
 import io.sluice.cluster.share.queue.QueueService;
@@ -107,7 +108,13 @@ final class AllRoutes {
                         services.blocking(),
                         services.meters()),
                 new StreamRoutes(
-                        subscriptions, schemas, others, services.system(), services.heartbeat(), services.streams()),
+                        subscriptions,
+                        schemas,
+                        others,
+                        services.system(),
+                        services.heartbeat(),
+                        services.streams(),
+                        NodeLimits.subscriptions(node.settings()).memoryBytes()),
                 new GroupRoutes(node, finder, others, ends, services.bodies(), services.clock()),
                 new ClusterRoutes(node, others, services.blocking(), services.clock()),
                 new NodeConfigRoutes(node, others),

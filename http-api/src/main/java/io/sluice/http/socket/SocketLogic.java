@@ -405,7 +405,10 @@ final class SocketLogic extends GuardedLogic {
         }
 
         private void failed(Throwable failure) {
-            if (failure instanceof SubscriptionException known) {
+            if (failure instanceof SubscriptionException known && known.code() == SubscriptionException.Code.EVICTED) {
+                // An error frame would wait behind the frames whose memory is needed. The client connects again.
+                failStage(known);
+            } else if (failure instanceof SubscriptionException known) {
                 ended(known.code().name(), known.getMessage());
             } else {
                 LOG.error("subscription failed", failure);

@@ -34,7 +34,7 @@ enum StreamFormat {
 
         @Override
         void record(ByteArrayOutputStream out, StreamId after, byte[] json) {
-            text(out, "id: " + after + "\ndata: ");
+            text(out, after == null ? "data: " : "id: " + after + "\ndata: ");
             out.writeBytes(json);
             text(out, "\n\n");
         }
@@ -130,7 +130,7 @@ enum StreamFormat {
 
     abstract ByteString opening();
 
-    /** @param after where the stream is behind it */
+    /** @param after where the stream is behind it; null for a record without an id */
     abstract void record(ByteArrayOutputStream out, StreamId after, byte[] json);
 
     /** @param after where the stream is behind it */

@@ -21,7 +21,7 @@ public final class StreamProblems {
                     case OFFSET_OUT_OF_RANGE -> ProblemKind.OFFSET_OUT_OF_RANGE;
                     case SNAPSHOT_TOO_LARGE -> ProblemKind.SNAPSHOT_TOO_LARGE;
                     case SNAPSHOT_EXPIRED -> ProblemKind.SNAPSHOT_EXPIRED;
-                    case TOO_MANY_SUBSCRIPTIONS, SLOW_READER -> ProblemKind.BUSY;
+                    case TOO_MANY_SUBSCRIPTIONS, SLOW_READER, EVICTED -> ProblemKind.BUSY;
                     case CORRUPT_BATCH, READ_FAILED, FILTER_FAILED, GROUP_REFUSED, COMMIT_REFUSED ->
                         ProblemKind.INTERNAL;
                 };

@@ -18,6 +18,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Writes what a subscription delivers, and knows where it is. What the bytes look like is the matter of the {@link StreamFormat}. Not thread-safe: the
@@ -25,6 +27,11 @@ import java.util.Map;
  */
 final class StreamWriter {
     private static final int EXPECTED_RECORD_BYTES = 256;
+
+    /** With more partitions, an id for each record would cost far more than the record. */
+    private static final int FEW_PARTITIONS = 32;
+
+    private static final int ID_BYTES_PER_PARTITION = 16;
     private static final int LINE_END = 10;
     private static final int CARRIAGE_RETURN = 13;
 
@@ -34,7 +41,12 @@ final class StreamWriter {
     private final long limit;
     private final boolean snapshot;
     private final CatchUp catchUp;
-    private Positions positions;
+    private final SortedMap<PartitionName, Long> offsets;
+    private final Map<String, String> topicIds;
+
+    /** The bytes of the records since the last id. */
+    private long withoutId;
+
     private long sent;
 
     /** @param start where the stream begins */
@@ -47,16 +59,27 @@ final class StreamWriter {
         this.catchUp = new CatchUp(query.caughtUp());
         // A new snapshot replaces the records of the connections before.
         this.sent = snapshot ? 0 : query.sent();
-        this.positions = start;
+        this.offsets = new TreeMap<>(start.offsets());
+        this.topicIds = start.topicIds();
     }
 
     /** Where the stream is: the next offset of each partition. */
     Positions positions() {
-        return positions;
+        return Positions.of(offsets).ofTopics(topicIds);
+    }
+
+    /** Whether records may go without an id. The stream then needs {@link #pendingId} when it pauses. */
+    boolean skipsIds() {
+        return format == StreamFormat.EVENTS && offsets.size() > FEW_PARTITIONS;
+    }
+
+    ByteString pendingId() {
+        return withoutId == 0 ? ByteString.emptyByteString() : progress("progress");
     }
 
     private StreamId id() {
-        return new StreamId(positions, limit == StreamQuery.NO_LIMIT ? 0 : sent);
+        withoutId = 0;
+        return new StreamId(positions(), limit == StreamQuery.NO_LIMIT ? 0 : sent);
     }
 
     /** It has told as many records as it was to. */
@@ -72,7 +95,7 @@ final class StreamWriter {
 
     /** The client has caught up when it reaches these. Empty unless it is there already. */
     ByteString endsAt(Positions ends) {
-        catchUp.endsAt(ends, positions);
+        catchUp.endsAt(ends, positions());
         return caughtUpIfDue();
     }
 
@@ -93,8 +116,9 @@ final class StreamWriter {
     }
 
     private void moved(SubscriptionEvent event, long next) {
-        positions = positions.with(event.topic(), event.partition(), next);
-        catchUp.moved(new PartitionName(event.topic(), event.partition()), next);
+        PartitionName name = new PartitionName(event.topic(), event.partition());
+        offsets.put(name, next);
+        catchUp.moved(name, next);
     }
 
     private ByteString records(SubscriptionEvent.Records event) {
@@ -108,7 +132,10 @@ final class StreamWriter {
             sent++;
             // behind the last one lies what did not match
             moved(event, --behind == 0 ? event.nextOffset() : record.offset() + 1);
-            format.record(out, id(), json(event, record));
+            byte[] json = json(event, record);
+            withoutId += json.length;
+            boolean due = !skipsIds() || isDone() || withoutId >= (long) ID_BYTES_PER_PARTITION * offsets.size();
+            format.record(out, format == StreamFormat.EVENTS && due ? id() : null, json);
         }
         return ByteString.fromArrayUnsafe(out.toByteArray());
     }
@@ -155,7 +182,7 @@ final class StreamWriter {
     }
 
     private ByteString progress(String name) {
-        return format.event(name, id(), Map.of("positions", positions.byTopic()));
+        return format.event(name, id(), Map.of("positions", positions().byTopic()));
     }
 
     /** The last element: what went wrong. */

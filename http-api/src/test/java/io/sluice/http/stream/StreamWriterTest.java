@@ -4,6 +4,8 @@ package io.sluice.http.stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.util.ByteString;
+import io.sluice.actors.subscription.PartitionName;
 import io.sluice.actors.subscription.Positions;
 import io.sluice.actors.subscription.StartPosition;
 import io.sluice.actors.subscription.SubscriptionEvent;
@@ -13,8 +15,12 @@ import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.log.batch.Record;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class StreamWriterTest {
@@ -57,6 +63,35 @@ class StreamWriterTest {
                         data: {"topic":"orders","partition":0,"offset":14,"timestamp":1700,"key":null,"value":{ "a": 2}}
 
                         """);
+    }
+
+    @Test
+    void theCostOfARecordDoesNotGrowWithThePartitions() {
+        Positions thousand = Positions.of(IntStream.range(0, 1_000)
+                .boxed()
+                .collect(Collectors.toMap(number -> new PartitionName("orders", number), number -> 0L)));
+        StreamWriter wide = new StreamWriter(
+                new StreamQuery(
+                        SubscriptionRequest.of(StartPosition.latest(), "orders"),
+                        StreamFormat.EVENTS,
+                        Encoding.UTF8,
+                        Encoding.JSON,
+                        StreamQuery.NO_LIMIT,
+                        0,
+                        false),
+                thousand);
+        List<Record> records = LongStream.range(0, 1_000)
+                .mapToObj(offset -> record(offset, "1"))
+                .toList();
+
+        List<ByteString> pieces = new ArrayList<>();
+        RecordPieces.of(new SubscriptionEvent.Records("orders", 7, records, 1_005), true)
+                .forEach(piece -> pieces.add(wide.write(piece)));
+
+        assertThat(pieces).allMatch(piece -> piece.size() < 20_000);
+        assertThat(pieces.stream().mapToInt(ByteString::size).sum()).isLessThan(200 * records.size());
+        assertThat(wide.pendingId().utf8String()).contains("event: progress", ",7=1005,");
+        assertThat(wide.pendingId().isEmpty()).isTrue();
     }
 
     @Test

@@ -1,11 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.subscription.core;
 
+import io.sluice.actors.subscription.BatchTally;
+import io.sluice.actors.subscription.DecodedBatch;
 import io.sluice.actors.subscription.PartitionName;
 import io.sluice.actors.subscription.SubscriptionEvent;
 import io.sluice.actors.subscription.SubscriptionEvent.GapReason;
+import io.sluice.log.batch.Record;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 
 /**
  * One partition of a subscription: where it is, and what waits to be delivered.
@@ -36,8 +40,8 @@ final class PartitionQueue {
         LOST
     }
 
-    /** @param bytes of the batch that its records hold */
-    private record Item(SubscriptionEvent event, int bytes) {}
+    /** @param batch what its records keep in memory; null if it has none */
+    private record Item(SubscriptionEvent event, DecodedBatch batch) {}
 
     final int index;
     final PartitionName name;
@@ -68,10 +72,12 @@ final class PartitionQueue {
     boolean inDeliverable;
 
     private final Deque<Item> items = new ArrayDeque<>(2);
+    private final BatchTally waiting;
     private long delivered = -1;
     private long bytes;
 
-    PartitionQueue(int index, PartitionName name) {
+    PartitionQueue(int index, PartitionName name, BatchTally waiting) {
+        this.waiting = waiting;
         this.index = index;
         this.name = name;
     }
@@ -96,13 +102,27 @@ final class PartitionQueue {
 
     /** Goes on at an offset; throws away what waits. */
     void moveTo(long offset) {
-        items.clear();
-        bytes = 0;
+        clear();
         delivered = offset;
         readAt = offset;
         generation++;
         live = false;
         caughtUp();
+    }
+
+    void clear() {
+        while (!items.isEmpty()) {
+            removeFirst();
+        }
+    }
+
+    private Item removeFirst() {
+        Item item = items.removeFirst();
+        if (item.batch() != null) {
+            bytes -= item.batch().sizeInBytes();
+            waiting.remove(item.batch());
+        }
+        return item;
     }
 
     /** At the end, or to be judged anew. */
@@ -112,9 +132,10 @@ final class PartitionQueue {
         dropping = false;
     }
 
-    void add(SubscriptionEvent.Records records, int size) {
-        items.addLast(new Item(records, size));
-        bytes += size;
+    void add(SubscriptionEvent.Records records, DecodedBatch batch) {
+        items.addLast(new Item(records, batch));
+        bytes += batch.sizeInBytes();
+        waiting.add(batch);
         readAt = records.nextOffset();
     }
 
@@ -124,7 +145,7 @@ final class PartitionQueue {
         if (last != null && last.event() instanceof SubscriptionEvent.Progress) {
             items.pollLast();
         }
-        items.addLast(new Item(new SubscriptionEvent.Progress(name.topic(), name.partition(), nextOffset), 0));
+        items.addLast(new Item(new SubscriptionEvent.Progress(name.topic(), name.partition(), nextOffset), null));
         readAt = nextOffset;
     }
 
@@ -132,19 +153,41 @@ final class PartitionQueue {
     void deleted(long logStartOffset) {
         items.addLast(new Item(
                 new SubscriptionEvent.Gap(name.topic(), name.partition(), readAt, logStartOffset, GapReason.DELETED),
-                0));
+                null));
         readAt = logStartOffset;
     }
 
-    /** The next event; null if there is none. Moves {@link #delivered}. */
-    SubscriptionEvent poll() {
-        Item item = items.pollFirst();
+    /** The next event; null if there is none, or if the handover takes nothing now. Moves {@link #delivered}. */
+    SubscriptionEvent poll(Handover handover) {
+        Item item = items.peekFirst();
         if (item == null) {
             return null;
         }
-        bytes -= item.bytes();
-        delivered = item.event().nextOffset();
-        return item.event();
+        SubscriptionEvent event = item.event();
+        if (event instanceof SubscriptionEvent.Records all) {
+            List<Record> taken = handover.take(item.batch(), all.records());
+            if (taken.isEmpty()) {
+                return null;
+            } else if (taken.size() < all.records().size()) {
+                items.removeFirst();
+                items.addFirst(new Item(
+                        records(
+                                all.records()
+                                        .subList(taken.size(), all.records().size()),
+                                all.nextOffset()),
+                        item.batch()));
+                delivered = taken.get(taken.size() - 1).offset() + 1;
+                return records(taken, delivered);
+            }
+            event = taken == all.records() ? all : records(taken, all.nextOffset());
+        }
+        removeFirst();
+        delivered = event.nextOffset();
+        return event;
+    }
+
+    private SubscriptionEvent records(List<Record> records, long nextOffset) {
+        return new SubscriptionEvent.Records(name.topic(), name.partition(), records, nextOffset);
     }
 
     /**
@@ -160,8 +203,7 @@ final class PartitionQueue {
         while (!(items.getFirst().event() instanceof SubscriptionEvent.Records)) {
             before.addLast(items.pollFirst());
         }
-        Item dropped = items.pollFirst();
-        bytes -= dropped.bytes();
+        Item dropped = removeFirst();
         long from = before.isEmpty() ? delivered : before.getLast().event().nextOffset();
         Deque<Item> kept = new ArrayDeque<>(3);
         for (Item item : before) {
@@ -174,7 +216,7 @@ final class PartitionQueue {
         items.addFirst(new Item(
                 new SubscriptionEvent.Gap(
                         name.topic(), name.partition(), from, dropped.event().nextOffset(), GapReason.DROPPED),
-                0));
+                null));
         while (!kept.isEmpty()) {
             items.addFirst(kept.pollLast());
         }

@@ -48,6 +48,8 @@ public final class SubscriptionCore {
     private int reading;
     private boolean demand;
     private boolean full;
+    private boolean readsAhead = true;
+    private boolean readsBacklog = true;
 
     /** Bytes read since the last pull that were not delivered. */
     private long scanned;
@@ -68,7 +70,7 @@ public final class SubscriptionCore {
 
     /** One partition more. Returns its index. */
     public int add(PartitionName name) {
-        PartitionQueue partition = new PartitionQueue(partitions.size(), name);
+        PartitionQueue partition = new PartitionQueue(partitions.size(), name, meters.waiting);
         partitions.add(partition);
         return partition.index;
     }
@@ -80,7 +82,30 @@ public final class SubscriptionCore {
 
     /** Nothing waits any more: the subscription has ended. */
     public void close() {
-        partitions.forEach(partition -> count(-partition.bytes()));
+        count(-buffered);
+        partitions.forEach(PartitionQueue::clear);
+    }
+
+    /** Gives back the records that wait. They are read again once the subscriber asks. */
+    public void shed() {
+        if (buffered > 0) {
+            meters.shed.increment();
+            partitions.stream()
+                    .filter(partition -> partition.bytes() > 0)
+                    .forEach(partition -> move(partition, partition.delivered()));
+            scanned = settings.bufferBytes();
+        }
+    }
+
+    /**
+     * Restricts the reads while the node is short of memory.
+     *
+     * @param ahead whether it may read before the subscriber asks
+     * @param backlog whether it may read partitions that are not live
+     */
+    public void allow(boolean ahead, boolean backlog) {
+        readsAhead = ahead;
+        readsBacklog = backlog;
     }
 
     // ---- positions
@@ -157,7 +182,7 @@ public final class SubscriptionCore {
             PartitionQueue partition = ready.pollFirst();
             if (partition.phase != Phase.READY || partition.paused) {
                 partition.inReady = false;
-            } else if (!partition.live && !isWanted()) {
+            } else if (!partition.live && !(readsBacklog && isWanted())) {
                 ready.addLast(partition);
             } else {
                 int room = room(partition);
@@ -172,7 +197,7 @@ public final class SubscriptionCore {
     }
 
     private boolean isWanted() {
-        return (demand && deliverable.isEmpty()) || scanned < settings.bufferBytes();
+        return (demand && deliverable.isEmpty()) || (readsAhead && scanned < settings.bufferBytes());
     }
 
     private ReadOrder order(PartitionQueue partition, int room) {
@@ -292,6 +317,11 @@ public final class SubscriptionCore {
         }
     }
 
+    /** Whether a partition has been at its end since it was last moved. */
+    public boolean isLive(int index) {
+        return partitions.get(index).live;
+    }
+
     /** Whether a partition waits at its end. */
     public boolean isAtEnd(int index) {
         return partitions.get(index).phase == Phase.AT_END;
@@ -341,7 +371,7 @@ public final class SubscriptionCore {
         partition.add(
                 new SubscriptionEvent.Records(
                         name.topic(), name.partition(), matching, batch.nextOffset(), whole ? batch : null),
-                size);
+                batch);
         count(size);
         scanned += size;
         return true;
@@ -388,12 +418,15 @@ public final class SubscriptionCore {
     }
 
     /** The event to deliver now, taking turns between partitions; null if there is none. Ends the demand if there is one. */
-    public SubscriptionEvent poll() {
+    public SubscriptionEvent poll(Handover handover) {
         while (!deliverable.isEmpty()) {
             PartitionQueue partition = deliverable.pollFirst();
             long before = partition.bytes();
-            SubscriptionEvent event = partition.poll();
-            if (event == null) {
+            SubscriptionEvent event = partition.poll(handover);
+            if (event == null && !partition.isEmpty()) {
+                deliverable.addFirst(partition);
+                return null;
+            } else if (event == null) {
                 partition.inDeliverable = false;
                 continue;
             }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Makes batches of some records of one batch. The records are copied, so that a few bytes do not keep a whole read in memory. */
-final class Selections {
+public final class Selections {
     private final DecodedBatch batch;
     private final boolean decoded;
     private final Map<Long, Record> copies = new HashMap<>();
@@ -37,7 +37,8 @@ final class Selections {
         return new DecodedBatch(batch.fromOffset(), batch.nextOffset(), copied, bytes);
     }
 
-    private static Record copy(Record record) {
+    /** A record that keeps no batch in memory. */
+    public static Record copy(Record record) {
         List<Record.Header> headers = new ArrayList<>(record.headers().size());
         record.headers().forEach(header -> headers.add(new Record.Header(header.key(), copy(header.value()))));
         return new Record(

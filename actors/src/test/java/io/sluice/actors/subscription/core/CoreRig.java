@@ -113,10 +113,10 @@ final class CoreRig {
     /** Pulls once. Null if nothing comes. */
     SubscriptionEvent pull() {
         core.pulled();
-        SubscriptionEvent event = core.poll();
+        SubscriptionEvent event = core.poll(Handover.WHOLE);
         if (event == null) {
             readAll();
-            event = core.poll();
+            event = core.poll(Handover.WHOLE);
         }
         readAll();
         return event;

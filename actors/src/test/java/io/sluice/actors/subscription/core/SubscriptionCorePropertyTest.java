@@ -140,7 +140,7 @@ class SubscriptionCorePropertyTest {
                 rig.core.pulled();
                 waits = true;
             }
-            SubscriptionEvent event = rig.core.poll();
+            SubscriptionEvent event = rig.core.poll(Handover.WHOLE);
             if (event != null) {
                 waits = false;
                 check(event);

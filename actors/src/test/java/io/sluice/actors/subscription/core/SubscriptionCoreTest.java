@@ -181,7 +181,7 @@ class SubscriptionCoreTest {
             rig.readAll();
             most = Math.max(most, rig.core.bufferedBytes());
             assertThat(rig.core.bufferedBytes()).isIn(5_160L, 0L, 200L, 400L, 600L, 800L, 1_000L);
-            if (rig.core.poll() != null) {
+            if (rig.core.poll(Handover.WHOLE) != null) {
                 delivered++;
             }
             rig.core.pulled();
@@ -270,7 +270,7 @@ class SubscriptionCoreTest {
         CoreRig rig = new CoreRig(1, SlowReaderPolicy.CLOSE, 1_000, RecordFilter.ALL);
         rig.placed();
         rig.pull();
-        rig.core.poll();
+        rig.core.poll(Handover.WHOLE);
         for (int i = 0; i < 20; i++) {
             rig.logs.get(0).append(0, 40);
         }
@@ -339,7 +339,7 @@ class SubscriptionCoreTest {
         }
         rig.placed();
         rig.pull();
-        rig.core.poll();
+        rig.core.poll(Handover.WHOLE);
         rig.core.pulled();
         ReadOrder order = rig.core.nextRead();
         assertThat(order).isNotNull();
