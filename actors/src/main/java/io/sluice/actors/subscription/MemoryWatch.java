@@ -6,7 +6,6 @@ import io.sluice.actors.subscription.core.SubscriptionCore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Keeps one subscription within the {@link ReaderMemory}. A subscriber that takes nothing between two looks has stalled, and
@@ -26,7 +25,7 @@ final class MemoryWatch {
     private final SubscriptionCore core;
     private final boolean pauses;
     private final boolean counted;
-    private final List<CompletableFuture<Void>> permits = new ArrayList<>(0);
+    private final List<ReadPermits.Permit> permits = new ArrayList<>(0);
 
     /** The interval of the pending look; null if there is none. */
     private Duration pending;
@@ -46,13 +45,13 @@ final class MemoryWatch {
     }
 
     /** Waits until a backlog may be read. Call {@link #read} when its result is taken. */
-    CompletableFuture<Void> permit() {
-        CompletableFuture<Void> permit = memory.reads.acquire();
+    ReadPermits.Permit permit() {
+        ReadPermits.Permit permit = memory.reads.acquire();
         permits.add(permit);
         return permit;
     }
 
-    void read(CompletableFuture<Void> permit) {
+    void read(ReadPermits.Permit permit) {
         permits.remove(permit);
         memory.reads.release(permit);
     }

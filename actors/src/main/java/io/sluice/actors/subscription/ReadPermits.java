@@ -13,30 +13,35 @@ import java.util.concurrent.CompletableFuture;
 final class ReadPermits {
     private static final int MAX_READS = 32;
 
-    private final Set<CompletableFuture<Void>> waiting = new LinkedHashSet<>();
+    /** The place of one read. */
+    static final class Permit {
+        final CompletableFuture<Void> granted = new CompletableFuture<>();
+    }
+
+    private final Set<Permit> waiting = new LinkedHashSet<>();
     private int free = MAX_READS;
 
-    /** Completes when the read may begin, the longest waiter first. Pass it to {@link #release} once. */
-    synchronized CompletableFuture<Void> acquire() {
-        CompletableFuture<Void> permit = new CompletableFuture<>();
+    /** The longest waiter is granted first. Pass the result to {@link #release} once. */
+    synchronized Permit acquire() {
+        Permit permit = new Permit();
         if (free > 0) {
             free--;
-            permit.complete(null);
+            permit.granted.complete(null);
         } else {
             waiting.add(permit);
         }
         return permit;
     }
 
-    void release(CompletableFuture<Void> permit) {
-        next(permit).ifPresent(next -> next.complete(null));
+    void release(Permit permit) {
+        next(permit).ifPresent(next -> next.granted.complete(null));
     }
 
-    private synchronized Optional<CompletableFuture<Void>> next(CompletableFuture<Void> released) {
+    private synchronized Optional<Permit> next(Permit released) {
         if (waiting.remove(released)) {
             return Optional.empty();
         }
-        Optional<CompletableFuture<Void>> next = waiting.stream().findFirst();
+        Optional<Permit> next = waiting.stream().findFirst();
         next.ifPresentOrElse(waiting::remove, () -> free++);
         return next;
     }

@@ -434,8 +434,8 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
             read(order, () -> {});
             return;
         }
-        CompletableFuture<Void> permit = memory.permit();
-        later(permit, (granted, never) -> read(order, () -> memory.read(permit)));
+        ReadPermits.Permit permit = memory.permit();
+        later(permit.granted, (granted, never) -> read(order, () -> memory.read(permit)));
     }
 
     private void read(ReadOrder order, Runnable taken) {

@@ -260,6 +260,21 @@ class SnapshotSourceTest {
     }
 
     @Test
+    void aPurgeEndsOnlyTheReadersThatHaveADeletedRow() throws Exception {
+        open();
+        write("a=ann");
+        long kept = write("b=bob");
+        Subscriber ofAnn = caughtUp(new ValueIs("ann"));
+        Subscriber ofBob = caughtUp(new ValueIs("bob"));
+
+        rig.deleteRecords(0, kept);
+
+        assertThat(ofAnn.failure().code()).isEqualTo(Code.SNAPSHOT_EXPIRED);
+        write("c=bob");
+        assertThat(readOn(ofBob)).containsExactly("c=bob");
+    }
+
+    @Test
     void aTombstoneThatCompactionRemovesUnreadLeavesNoKeyBehind() throws Exception {
         // Given
         open(1 << 20, COMPACTED);

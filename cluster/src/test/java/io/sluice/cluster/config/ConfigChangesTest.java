@@ -203,7 +203,7 @@ class ConfigChangesTest {
                 .filteredOn(config -> config.key().name().equals("share.auto.offset.reset"))
                 .flatMap(ResolvedConfig::candidates)
                 .containsExactly(
-                        new ResolvedConfig.Candidate("share.auto.offset.reset", "latest", ConfigSource.DEFAULT));
+                        new ResolvedConfig.Candidate("share.auto.offset.reset", "creation", ConfigSource.DEFAULT));
     }
 
     @Test

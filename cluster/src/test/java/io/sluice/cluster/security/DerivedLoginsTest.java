@@ -96,7 +96,7 @@ class DerivedLoginsTest {
             wildcard  | GROUP            | sluice-connect                 | DESCRIBE
             wildcard  | TRANSACTIONAL_ID | connect-cluster-sluice-connect | DESCRIBE
             root      | TOPIC            | __connect_configs              | DELETE DESCRIBE
-            root      | GROUP            | sluice-connect                 | DELETE DESCRIBE
+            root      | GROUP            | sluice-connect                 | DESCRIBE
             """)
     void eachClientHasItsOwnRights(String who, ResourceType type, String name, String expected) {
         createTopics(true);

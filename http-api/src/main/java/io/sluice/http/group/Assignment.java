@@ -1,13 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.group;
 
+import io.sluice.actors.group.GroupRequest.PartitionKey;
+import io.sluice.actors.group.GroupResponse.Described;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * What a consumer was assigned, as Kafka's consumers write it for each other (the broker only keeps it):
@@ -51,5 +55,21 @@ public final class Assignment {
             throw new BufferUnderflowException();
         }
         return count;
+    }
+
+    /**
+     * The partitions that members have and never committed, in topics where the group has committed others. A consumer
+     * that hangs there is as far behind as the partition is long.
+     */
+    public static List<PartitionKey> uncommitted(Described group, Set<PartitionKey> committed) {
+        Set<String> topics = committed.stream().map(PartitionKey::topic).collect(Collectors.toSet());
+        return group.members().stream()
+                .flatMap(member -> parse(member.assignment().array()).entrySet().stream())
+                .filter(topic -> topics.contains(topic.getKey()))
+                .flatMap(topic ->
+                        topic.getValue().stream().map(partition -> new PartitionKey(topic.getKey(), partition)))
+                .filter(partition -> !committed.contains(partition))
+                .distinct()
+                .toList();
     }
 }

@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * A group as a response shows it. Lag is counted in records (up to the high watermark) and in seconds: for how long the first record that is not consumed has
@@ -82,7 +83,7 @@ final class GroupDescriptions {
         return group.type() == GroupType.SHARE
                 ? queues.of(group.groupId(), topics)
                 : groups.ask(new FetchOffsets(group.groupId(), null))
-                        .thenCompose(fetched -> offsets(topics, fetched.offsets()));
+                        .thenCompose(fetched -> offsets(group, topics, fetched.offsets()));
     }
 
     private Map<String, Object> description(
@@ -100,7 +101,11 @@ final class GroupDescriptions {
             description.put("offsets", List.of());
             description.put("backlog", partitions);
         } else {
-            description.put("offsets", partitions);
+            description.put(
+                    "offsets",
+                    partitions.stream()
+                            .filter(entry -> entry.containsKey("offset"))
+                            .toList());
         }
         description.put(
                 "lag",
@@ -134,8 +139,9 @@ final class GroupDescriptions {
     }
 
     private CompletionStage<List<Map<String, Object>>> offsets(
-            Predicate<String> topics, Map<PartitionKey, CommittedOffset> committed) {
-        List<PartitionKey> keys = committed.keySet().stream()
+            Described group, Predicate<String> topics, Map<PartitionKey, CommittedOffset> committed) {
+        List<PartitionKey> keys = Stream.concat(
+                        committed.keySet().stream(), Assignment.uncommitted(group, committed.keySet()).stream())
                 .filter(key -> topics.test(key.topic()))
                 .sorted(Comparator.comparing(PartitionKey::topic).thenComparing(PartitionKey::partition))
                 .toList();
@@ -145,22 +151,24 @@ final class GroupDescriptions {
                 .thenApply(all -> entries.stream().map(CompletableFuture::join).toList());
     }
 
+    /** @param committed null for a partition that only counts towards the lag */
     private CompletionStage<Map<String, Object>> entry(PartitionKey key, CommittedOffset committed) {
         Map<String, Object> entry = new LinkedHashMap<>();
         entry.put("topic", key.topic());
         entry.put("partition", key.partition());
-        entry.put("offset", committed.offset());
-        entry.put("committed", committed.commitTimeMs());
-        entry.put("metadata", committed.metadata());
-        return backlogs.get()
-                .from(key.topic(), key.partition(), committed.offset())
-                .thenApply(backlog -> {
-                    boolean known = backlog != null;
-                    entry.put("end", known ? backlog.highWatermark() : null);
-                    entry.put("lag", known ? backlog.records(committed.offset()) : null);
-                    entry.put("lagSeconds", known ? seconds(backlog) : null);
-                    return entry;
-                });
+        long offset = committed == null ? 0 : committed.offset();
+        if (committed != null) {
+            entry.put("offset", committed.offset());
+            entry.put("committed", committed.commitTimeMs());
+            entry.put("metadata", committed.metadata());
+        }
+        return backlogs.get().from(key.topic(), key.partition(), offset).thenApply(backlog -> {
+            boolean known = backlog != null;
+            entry.put("end", known ? backlog.highWatermark() : null);
+            entry.put("lag", known ? backlog.records(offset) : null);
+            entry.put("lagSeconds", known ? seconds(backlog) : null);
+            return entry;
+        });
     }
 
     private Double seconds(Backlog backlog) {

@@ -125,11 +125,16 @@ final class GroupReporter {
     }
 
     private CompletableFuture<?> addOffsets(Draft draft) {
-        return ask(draft, new FetchOffsets(draft.group().groupId(), null))
-                .thenAccept(fetched -> fetched.offsets().forEach((partition, committed) -> {
-                    long offset = Math.max(0, committed.offset());
-                    draft.add(partition, offset, new Reading(0, 1, 0, offset, 0, 0, 0));
-                }));
+        return ask(draft, new FetchOffsets(draft.group().groupId(), null)).thenAccept(fetched -> {
+            fetched.offsets()
+                    .forEach((partition, committed) -> addOffset(draft, partition, Math.max(0, committed.offset())));
+            Assignment.uncommitted(draft.group(), fetched.offsets().keySet())
+                    .forEach(partition -> addOffset(draft, partition, 0));
+        });
+    }
+
+    private static void addOffset(Draft draft, PartitionKey partition, long offset) {
+        draft.add(partition, offset, new Reading(0, 1, 0, offset, 0, 0, 0));
     }
 
     /** A streams group that is not ready has no tasks and maybe no offsets, but people look for it at its topics. */

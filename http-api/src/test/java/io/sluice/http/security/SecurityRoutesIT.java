@@ -72,6 +72,19 @@ class SecurityRoutesIT {
     }
 
     @Test
+    void theOnlyAdministratorCannotDeleteTheirOwnUser() {
+        change("PUT /v1/users/olga {'password': 'only'}");
+        change("POST /v1/acls {'acls': [{'principal': 'User:olga', 'operation': 'ALTER', 'resourceType': 'CLUSTER'}]}");
+
+        var refusal = node.retry(
+                node.request("DELETE /v1/users/olga").header("Authorization", SecureWeb.basic("olga", "only")));
+
+        assertThat(refusal.body()).contains("No other user may administer");
+        assertThat(logIn("olga", "only")).isEqualTo(200);
+        change("DELETE /v1/users/olga");
+    }
+
+    @Test
     void anAclAppliesUntilItIsDeleted() throws Exception {
         change(
                 "POST /v1/acls {'acls': [{'principal': 'User:dora', 'operation': 'DESCRIBE', 'resourceType': 'TOPIC', 'name': '*'}]}");

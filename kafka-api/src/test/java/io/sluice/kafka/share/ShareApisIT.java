@@ -31,7 +31,6 @@ import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
 import org.apache.kafka.common.message.ShareAcknowledgeResponseData;
 import org.apache.kafka.common.message.ShareFetchRequestData;
@@ -395,18 +394,15 @@ class ShareApisIT {
     }
 
     @Test
-    void deadLettersWaitUntilTheirTopicAcceptsThem() throws Exception {
+    void deadLettersGoToTheOwnTopicOfTheQueueIfTheNamedOneRefusesThem() throws Exception {
         queue.withDeadLetters().createDeadLetterTopic(1, false);
-        double retries = cluster.member(1).metric("sluice.share.dead.letter.retries");
         ann.fetch(10);
-        ann.acknowledge(0, 2, REJECT, ACCEPT, REJECT);
-        await().until(() -> cluster.member(1).metric("sluice.share.dead.letter.retries") > retries);
-        queue.awaitProgress(0, 9);
 
-        queue.set(ConfigResource.Type.TOPIC, queue.deadLetterTopic(), "errors.deadletterqueue.group.enable", "true");
+        ann.acknowledge(0, 2, REJECT, ACCEPT, REJECT);
 
         queue.awaitProgress(3, 7);
         assertThat(queue.deadLetters()).extracting(ConsumerRecord::value).containsExactly("job-0", "job-2");
+        assertThat(queue.deadLetterTopic()).startsWith("dlq." + queue.name + "-");
     }
 
     @Test

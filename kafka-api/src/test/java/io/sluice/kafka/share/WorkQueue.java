@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.actors.share.ShareKey;
+import io.sluice.cluster.share.ShareGroups;
 import io.sluice.kafka.api.TopicIds;
 import io.sluice.kafka.testing.Cluster;
 import java.io.IOException;
@@ -89,12 +90,12 @@ final class WorkQueue {
     }
 
     WorkQueue withDeadLetters() throws Exception {
-        return with("errors.deadletterqueue.topic.name", deadLetterTopic())
+        return with("errors.deadletterqueue.topic.name", "dlq." + name)
                 .with("errors.deadletterqueue.copy.record.enable", "true");
     }
 
     String deadLetterTopic() {
-        return "dlq." + name;
+        return cluster.otherThan().node().service(ShareGroups.class).queues().deadLetterTopic(name);
     }
 
     void createDeadLetterTopic(int broker, boolean enabled) throws Exception {

@@ -78,6 +78,29 @@ class HttpGroupsIT {
     }
 
     @Test
+    void partitionsThatAMemberHasNeverCommittedCountTowardsTheLag() throws Exception {
+        topic("hung");
+        produce("hung", 10);
+        try (KafkaConsumer<String, String> consumer = consumer("hanging")) {
+            consumer.subscribe(List.of("hung"));
+            Rest.await("the consumer has its records")
+                    .until(() -> !consumer.poll(Duration.ofMillis(200)).isEmpty());
+
+            consumer.commitSync(Map.of(
+                    new org.apache.kafka.common.TopicPartition("hung", 1),
+                    new org.apache.kafka.clients.consumer.OffsetAndMetadata(0)));
+
+            assertThat(REST.get(broker, "/v1/groups/hanging").path("lag").asLong())
+                    .isEqualTo(10);
+            Rest.await("the overview says the same")
+                    .until(() -> REST.get(broker, "/v1/overview/groups?name=hanging")
+                                    .at("/groups/0/lag")
+                                    .asLong()
+                            == 10);
+        }
+    }
+
+    @Test
     void aGroupShowsItsMembersAndHowFarBehindTheyAre() throws Exception {
         topic("watched");
         produce("watched", 10);

@@ -56,6 +56,12 @@ final class SnapshotLogic extends GraphStageLogic implements TableRead.Listener 
     private final Map<PartitionName, Long> ends = new HashMap<>();
     private final Set<PartitionName> unsent = new LinkedHashSet<>();
     private final Map<PartitionName, Boolean> paused = new HashMap<>();
+    /** The offset of the oldest record that the reader has got from each partition. */
+    private final Map<PartitionName, Long> oldest = new HashMap<>();
+
+    private final Consumer<Positions> onLogStarts = starts -> onStream.invoke(() -> logsStartAt(starts));
+    private final Map<PartitionName, Long> logStarts = new HashMap<>();
+    private Map<String, String> topicIds = Map.of();
     private ReaderView view;
     private Conflation conflation;
     private SubSinkInlet<SubscriptionEvent> changes;
@@ -128,6 +134,8 @@ final class SnapshotLogic extends GraphStageLogic implements TableRead.Listener 
 
     private void started(Positions starts) {
         control.startsAt(starts);
+        topicIds = starts.topicIds();
+        topicIds.keySet().forEach(topic -> tables.logStarts.watch(topic, onLogStarts));
         starts.topicIds().keySet().forEach(topic -> tombstoneExpiry.put(topic, tables.context.tombstoneExpiry(topic)));
         later(log.ends(), leaderEnds -> {
             var awaited = leaderEnds.byTopic();
@@ -186,7 +194,25 @@ final class SnapshotLogic extends GraphStageLogic implements TableRead.Listener 
         }
     }
 
+    private void logsStartAt(Positions starts) {
+        if (topicIds.entrySet().containsAll(starts.topicIds().entrySet())) {
+            logStarts.putAll(starts.offsets());
+            oldest.forEach(this::requireKept);
+        }
+    }
+
+    /** The reader's keys are not known here, so only a new snapshot can take the deleted rows away. */
+    private void requireKept(PartitionName partition, long offset) {
+        if (offset < logStarts.getOrDefault(partition, 0L)) {
+            throw SnapshotFailures.expired("retention or a purge has deleted records of " + partition);
+        }
+    }
+
     private void deliver(SubscriptionEvent event) {
+        if (event instanceof Records rows) {
+            PartitionName partition = new PartitionName(event.topic(), event.partition());
+            requireKept(partition, oldest.merge(partition, rows.records().get(0).offset(), Math::min));
+        }
         if (control.movePast(event)) {
             push(out, event);
         }
@@ -287,6 +313,7 @@ final class SnapshotLogic extends GraphStageLogic implements TableRead.Listener 
         if (changes != null && !changes.isClosed()) {
             changes.cancel();
         }
+        tables.logStarts.forget(topicIds.keySet(), onLogStarts);
         view.clear();
         conflation.clear();
         accounts.forEach(SnapshotMemory.Account::close);

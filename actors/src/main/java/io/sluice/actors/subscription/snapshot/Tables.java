@@ -44,6 +44,7 @@ final class Tables {
     final Subscriptions log;
     final Executor executor;
     final SnapshotMemory memory;
+    final LogStarts logStarts;
     private final Map<TopicTable.Key, TopicTable> current = new HashMap<>();
     /** This also has outdated tables, which only serve the readers that they have. */
     private final Set<TopicTable> all = new LinkedHashSet<>();
@@ -58,6 +59,7 @@ final class Tables {
     Tables(Subscriptions log, SnapshotContext context) {
         this.context = context;
         this.log = log;
+        this.logStarts = new LogStarts(log, context.system());
         this.executor = new BoundedExecutor(context.executor(), 1);
         this.memory = new SnapshotMemory(context.maxBytes(), context.meters().bytes, this::requestRoom);
     }

@@ -68,7 +68,7 @@ public final class EngineRights {
         Job job = identity.job().orElse(null);
         if (isOfQuery(resource)) {
             // A query whose group is deleted or reset counts its rows twice, so not even an administrator may do that.
-            boolean isGuarded = resource.type() == ResourceType.GROUP && job == null;
+            boolean isGuarded = resource.type() == ResourceType.GROUP && !(job instanceof Job.Query);
             if (unrestricted && isGuarded) {
                 return DESCRIBE.bit() | DESCRIBE_CONFIGS.bit();
             } else if (unrestricted || (job instanceof Job.Query query && query.owns(resource.name()))) {

@@ -48,7 +48,7 @@ export function backups() {
     if (inside.hidden) return;
     buttons.hidden = !may('ALTER', samples.session);
     /** @type {{ kind: string, text: string }[]} */
-    const notices = samples.read('v1/cluster?totals=true').value?.totals.notices ?? [];
+    const notices = samples.totals().value?.notices ?? [];
     const own = notices.filter(({ kind }) => kind === 'BACKUP').map(({ text }) => text).join('; ');
     say(trouble, `Attention: ${own}.`).hidden = !own;
     const { value, error } = samples.read(PATH);

@@ -45,6 +45,13 @@ async function test(subject, body) {
   return h('div', { class: 'problem' }, h('strong', null, 'The schema is not compatible.'), answer.messages.map((/** @type {string} */ message) => h('p', null, message)));
 }
 
+/** The registry would add a version to a subject that exists. @type {typeof register} */
+async function create(subject, body, button) {
+  const names = await call('GET', `subjects?subjectPrefix=${encodeURIComponent(subject)}`);
+  if (names.includes(subject)) throw new Error(`The subject "${subject}" exists. Add a version on its page.`);
+  return register(subject, body, button);
+}
+
 /** @param {string} subject @param {object} body @param {Element} button */
 async function register(subject, body, button) {
   const { version, id } = await call('POST', registryPath('subjects', subject, '/versions'), body);
@@ -79,7 +86,7 @@ export function schemaEditor() {
     event.preventDefault();
     const body = request();
     testing.disabled = registering.disabled = true;
-    const verdict = await (subject && event.submitter === testing ? test(subject, body) : register(subject ?? name.value.trim(), body, registering))
+    const verdict = await (subject && event.submitter === testing ? test(subject, body) : subject ? register(subject, body, registering) : create(name.value.trim(), body, registering))
       .catch((error) => h('p', { class: 'problem' }, error.message));
     testing.disabled = registering.disabled = false;
     if (JSON.stringify(body) === JSON.stringify(request())) result.replaceChildren(verdict);

@@ -117,8 +117,8 @@ final class ShareGroup {
     }
 
     /**
-     * Makes a group that has just started read committed records only. Done earlier, it would start the group before an open
-     * transaction, and clients could fill the metadata with the settings of groups that a limit has refused.
+     * Gives a group that has just started the setting by which {@link #setStart} knows it. Done earlier, clients could fill
+     * the metadata with the settings of groups that a limit has refused.
      */
     CompletionStage<Void> configure() {
         if (node.metadata().groupConfig(name).containsKey(ISOLATION)) {

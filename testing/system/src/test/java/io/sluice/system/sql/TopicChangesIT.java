@@ -182,7 +182,7 @@ class TopicChangesIT {
     }
 
     @Test
-    void recordsThatAreDeletedDuringAPauseAreCounted() throws Exception {
+    void recordsThatAreDeletedDuringAPauseStopTheQueryOnceAndAreCounted() throws Exception {
         // Given
         write("TRIMMED_IN", 0, "a,1000", "a,1000", "a,10");
         write("TRIMMED_IN", 3, "a,100");
@@ -194,6 +194,8 @@ class TopicChangesIT {
                 .get();
 
         // When
+        control("RESUME", "TRIMMED");
+        assertThat(awaitStopped("TRIMMED")).contains("of TRIMMED_IN-0 were deleted", "RESUME goes on");
         control("RESUME", "TRIMMED");
 
         // Then

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.catalog;
 
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -8,7 +9,7 @@ import java.util.Optional;
 public record QueryTopics(Map<String, Topic> byName) {
     public static final QueryTopics NONE = new QueryTopics(Map.of());
 
-    /** @param id empty once the user has been told that the topic is gone. The next one of its name is then accepted */
+    /** @param id empty once the user has been told that the topic or its records are gone. What is there next is then accepted */
     public record Topic(Optional<String> id, int partitions) {}
 
     public QueryTopics {
@@ -18,5 +19,11 @@ public record QueryTopics(Map<String, Topic> byName) {
     /** Whether the query has stopped for a deleted topic. Only a user may decide that it goes on with a new one. */
     public boolean hasLostTopic() {
         return byName.values().stream().anyMatch(topic -> topic.id().isEmpty());
+    }
+
+    public QueryTopics withLost(String name) {
+        Map<String, Topic> topics = new HashMap<>(byName);
+        topics.computeIfPresent(name, (same, old) -> new Topic(Optional.empty(), old.partitions()));
+        return new QueryTopics(topics);
     }
 }

@@ -54,6 +54,8 @@ final class Fetcher {
     private static final int LARGE_BATCH_BYTES = 1 << 20;
     private static final Pattern METADATA = Pattern.compile("(\\S+) (-?\\d{1,18})");
 
+    private final DeletedRecords deleted;
+    private final Set<TopicPartition> begun = new HashSet<>();
     private final Limits limits;
     private final Supplier<List<TopicDescription>> sources;
     private final Merge merge;
@@ -76,16 +78,25 @@ final class Fetcher {
     }
 
     Fetcher(Job job, Merge merge, Map<String, PartitionQueue.Reader> readers, int partitions, Problems problems) {
-        this(job.limits(), job::describeSources, keys -> newConsumer(job, partitions, keys), merge, readers, problems);
+        this(
+                job.deleted(),
+                job.limits(),
+                job::describeSources,
+                keys -> newConsumer(job, partitions, keys),
+                merge,
+                readers,
+                problems);
     }
 
     Fetcher(
+            DeletedRecords deleted,
             Limits limits,
             Supplier<List<TopicDescription>> sources,
             Function<ByteArrayDeserializer, Consumer<byte[], byte[]>> consumers,
             Merge merge,
             Map<String, PartitionQueue.Reader> readers,
             Problems problems) {
+        this.deleted = deleted;
         this.limits = limits;
         this.sources = sources;
         this.merge = merge;
@@ -198,6 +209,7 @@ final class Fetcher {
     }
 
     private void add(PartitionQueue queue, List<ConsumerRecord<byte[], byte[]>> batch, long next, long now) {
+        begun.add(queue.partition());
         int count = queue.fitting(batch, capacity());
         count(count, now);
         if (count == batch.size()) {
@@ -245,6 +257,9 @@ final class Fetcher {
         if (start <= offset) {
             throw new SqlException("The partition " + partition + " ends before the offset " + offset
                     + ", which the query has reached. It has lost records. Create the query again");
+        }
+        if (deleted == DeletedRecords.STOP || (deleted == DeletedRecords.SKIP_AT_START && begun.contains(partition))) {
+            throw new OvertakenException(partition, offset, start);
         }
         problems.dropped(
                 Drop.RETENTION,

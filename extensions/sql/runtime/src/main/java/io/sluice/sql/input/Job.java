@@ -29,6 +29,7 @@ public record Job(
         String login,
         Plan plan,
         boolean isLive,
+        DeletedRecords deleted,
         Limits limits,
         Clients clients,
         Supplier<Catalog> catalog,
@@ -70,5 +71,10 @@ public record Job(
         return ask(client -> plan.sources().stream()
                 .map(source -> client.existing(source.topic()))
                 .toList());
+    }
+
+    /** The same job after the user has accepted that it goes on without deleted records. */
+    public Job skippingAtStart() {
+        return new Job(name, login, plan, isLive, DeletedRecords.SKIP_AT_START, limits, clients, catalog, threads);
     }
 }

@@ -80,12 +80,18 @@ final class Application {
      * @param cached false if it must write every change
      */
     static Application persistent(
-            PersistentQuery query, short replicas, boolean cached, CountedProblems problems, Resources resources) {
+            PersistentQuery query,
+            short replicas,
+            boolean cached,
+            boolean skipsDeleted,
+            CountedProblems problems,
+            Resources resources) {
         Settings chosen = query.plan().settings();
         String login = query.origin().login();
         Map<String, Object> settings =
                 settings(login, query.job(), resources.state().queries(), resources);
-        Job job = resources.job(query.job(), login, query.plan(), false);
+        Job strict = resources.job(query.job(), login, query.plan(), false);
+        Job job = skipsDeleted ? strict.skippingAtStart() : strict;
         int commitMs = chosen.get(Setting.COMMIT_INTERVAL_MS)
                 .map(Integer::parseInt)
                 .orElse((job.commitsEarly() || hasState(query.plan())) ? 1_000 : 100);

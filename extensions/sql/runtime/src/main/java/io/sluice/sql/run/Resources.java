@@ -5,6 +5,7 @@ import io.sluice.sql.Limits;
 import io.sluice.sql.broker.Clients;
 import io.sluice.sql.definition.Catalog;
 import io.sluice.sql.format.all.Formats;
+import io.sluice.sql.input.DeletedRecords;
 import io.sluice.sql.input.Job;
 import io.sluice.sql.plan.Plan;
 import io.sluice.sql.state.CacheShares;
@@ -22,7 +23,16 @@ public record Resources(
         Supplier<Catalog> catalog,
         Executor threads) {
     Job job(String name, String login, Plan plan, boolean isLive) {
-        return new Job(name, login, plan, isLive, limits, clients, catalog, threads);
+        return new Job(
+                name,
+                login,
+                plan,
+                isLive,
+                isLive ? DeletedRecords.SKIP : DeletedRecords.STOP,
+                limits,
+                clients,
+                catalog,
+                threads);
     }
 
     /** With the schemas that a user may see. */

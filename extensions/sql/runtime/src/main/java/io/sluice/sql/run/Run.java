@@ -9,6 +9,7 @@ import io.sluice.sql.broker.RequestException;
 import io.sluice.sql.broker.RequestException.Reason;
 import io.sluice.sql.catalog.QueryTopics;
 import io.sluice.sql.definition.PersistentQuery;
+import io.sluice.sql.input.OvertakenException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -35,6 +36,10 @@ public final class Run {
     private volatile String failure;
     private boolean stalled;
     private boolean cached;
+
+    /** The user has resumed it after a stop for deleted records or a deleted topic. */
+    private boolean skipsDeleted;
+
     private volatile boolean started;
     private volatile boolean ending;
     private volatile long stateBytes;
@@ -80,6 +85,7 @@ public final class Run {
 
     /** The topics are looked at before a failure, because their change explains it best. */
     private void advance(QueryTopics known) {
+        skipsDeleted |= application == null && known.hasLostTopic();
         Optional<RequestException> failed = Optional.ofNullable(application).flatMap(Application::failure);
         boolean isRunning = application != null && application.isRunning();
         if (isRunning && !started) {
@@ -131,13 +137,14 @@ public final class Run {
                 .orElseThrow(() -> new RequestException(
                         Reason.UNAVAILABLE, "The topic " + query.sink().topic() + " is not ready")));
         started = false;
-        application = Application.persistent(query, replicas, cached, errors, resources);
+        application = Application.persistent(query, replicas, cached, skipsDeleted, errors, resources);
         healthy = Deadline.after(DELAY_MAX);
     }
 
     private void watch() {
         if (application.isRunning()) {
             failure = null;
+            skipsDeleted = false;
         }
         Optional<String> stall = application.stall();
         if (stall.isPresent() && !stalled) {
@@ -152,6 +159,12 @@ public final class Run {
     }
 
     private void failed(RequestException cause, QueryTopics known) {
+        for (Throwable each = cause; each != null; each = each.getCause()) {
+            if (each instanceof OvertakenException overtaken) {
+                stop(overtaken.getMessage(), known.withLost(overtaken.topic()));
+                return;
+            }
+        }
         Optional<String> explained = execution.explain(cause);
         if (explained.isPresent()) {
             stop(explained.get(), known);

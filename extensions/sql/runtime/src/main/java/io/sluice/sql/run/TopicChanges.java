@@ -5,7 +5,6 @@ import io.sluice.sql.catalog.QueryTopics;
 import io.sluice.sql.catalog.QueryTopics.Topic;
 import io.sluice.sql.definition.PersistentQuery;
 import io.sluice.sql.source.Source;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,12 +43,11 @@ record TopicChanges(PersistentQuery query, QueryTopics known, Map<String, Topic>
 
     /** What to remember if it stops, so that one {@code RESUME} accepts a new source or sink. */
     QueryTopics reported() {
-        Map<String, Topic> topics = new HashMap<>(known.byName());
-        external(query).stream()
-                .filter(this::isLost)
-                .forEach(name ->
-                        topics.computeIfPresent(name, (same, old) -> new Topic(Optional.empty(), old.partitions())));
-        return new QueryTopics(topics);
+        QueryTopics topics = known;
+        for (String name : external(query)) {
+            topics = isLost(name) ? topics.withLost(name) : topics;
+        }
+        return topics;
     }
 
     int sourcePartitions() {

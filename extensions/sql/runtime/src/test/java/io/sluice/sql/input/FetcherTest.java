@@ -41,6 +41,7 @@ class FetcherTest {
     private Uuid topicId = OLD;
     private ClusterResourceListener metadata;
     private final Fetcher fetcher = new Fetcher(
+            DeletedRecords.SKIP_AT_START,
             Limits.DEFAULT,
             this::describe,
             keys -> {
@@ -86,6 +87,17 @@ class FetcherTest {
         assertThat(problems.counts().dropped()).isEqualTo(Map.of(Drop.RETENTION.label(), 3L));
         assertThat(consumer.position(PARTITION)).isEqualTo(8);
         assertThat(fetcher.offsets()).containsEntry(PARTITION, new OffsetAndMetadata(8, OLD + " 99"));
+    }
+
+    @Test
+    void recordsThatAreDeletedAfterItHasBegunStopTheQuery() {
+        resumeAt(5);
+        consumer.addRecord(new ConsumerRecord<>("orders", 0, 5, null, null));
+        fetcher.fetch(Duration.ZERO, () -> 0);
+
+        assertThatThrownBy(() -> fetchOutsideLogThatStartsAt(8))
+                .isInstanceOf(OvertakenException.class)
+                .hasMessageContaining("6 to 7 of orders-0");
     }
 
     @Test

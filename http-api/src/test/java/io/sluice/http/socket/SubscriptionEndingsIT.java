@@ -1,0 +1,105 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.sluice.http.socket;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.sluice.cluster.security.Principal;
+import io.sluice.cluster.security.acl.Acl;
+import io.sluice.cluster.security.acl.Operation;
+import io.sluice.cluster.security.acl.Resource;
+import io.sluice.http.testing.Web;
+import java.io.InputStream;
+import java.net.http.HttpClient;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** However a subscription ends, it delivers nothing more, and frees what it held. */
+@Tag("slow")
+class SubscriptionEndingsIT {
+    @RegisterExtension
+    static final QueueNode NODE = new QueueNode();
+
+    enum Ending {
+        UNSUBSCRIBE,
+        ABORT,
+        ERROR,
+        REVOCATION
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aSubscriptionWithWaitingRecordsEnds(Ending ending) throws Exception {
+        String topic = ending.name();
+        NODE.queue(topic, 500);
+        change(Acl.allow(Principal.user("ann"), Operation.READ, Resource.topic(topic)));
+        try (TestSocket socket = NODE.socket("ann", "/v1/subscribe")) {
+            socket.subscribe("s", topic, "\"earliest\"", 1);
+            socket.expect("subscribed");
+            socket.expect("records");
+            assertThat(NODE.web.metric("sluice.subscription.memory.bytes")).isPositive();
+
+            end(ending, socket, topic);
+
+            await().until(() ->
+                    NODE.web.metric("sluice.subscriptions") + NODE.web.metric("sluice.subscription.memory.bytes") == 0);
+            if (ending != Ending.ABORT) {
+                socket.say("{'type':'credit','id':'s','records':500}");
+                socket.expectError("UNKNOWN_SUBSCRIPTION");
+            }
+        }
+    }
+
+    private static void end(Ending ending, TestSocket socket, String topic) throws Exception {
+        switch (ending) {
+            case UNSUBSCRIBE -> socket.say("{'type':'unsubscribe','id':'s'}");
+            case ABORT -> socket.socket.abort();
+            case ERROR -> {
+                NODE.web.send(NODE.request("root", "/v1/topics/" + topic).DELETE());
+                socket.expectError("TOPIC_DELETED");
+            }
+            case REVOCATION -> {
+                change(Acl.deny(Principal.user("ann"), Operation.READ, Resource.topic(topic)));
+                socket.expectError("FORBIDDEN");
+            }
+        }
+    }
+
+    private static void change(Acl acl) {
+        NODE.controller().createAcls(List.of(acl)).toCompletableFuture().join();
+    }
+
+    @Test
+    void streamsAreLimitedByTheBudgetAndFreeTheirPlace(@TempDir Path data) throws Exception {
+        try (Web web =
+                Web.start(data, Map.of("log.dirs", data.toString(), "sluice.subscription.memory.bytes", "1048576"))) {
+            Web.json(web.send("POST", "/v1/topics", "{\"name\":\"t\",\"partitions\":1}"), 201);
+            HttpClient client =
+                    HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+            Callable<HttpResponse<InputStream>> open = () ->
+                    client.send(web.request("/v1/topics/t/stream").build(), HttpResponse.BodyHandlers.ofInputStream());
+            List<HttpResponse<InputStream>> streams = new ArrayList<>();
+
+            for (int i = 0; i < 17; i++) {
+                streams.add(open.call());
+            }
+
+            assertThat(streams.subList(0, 16)).allMatch(stream -> stream.statusCode() == 200);
+            assertThat(new String(streams.get(16).body().readAllBytes(), StandardCharsets.UTF_8))
+                    .contains("sluice.subscription.memory.bytes");
+            streams.get(0).body().close();
+            await().until(() -> open.call().statusCode() == 200);
+        }
+    }
+}
