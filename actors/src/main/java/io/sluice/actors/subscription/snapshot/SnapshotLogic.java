@@ -59,7 +59,9 @@ final class SnapshotLogic extends GraphStageLogic implements TableRead.Listener 
     /** The offset of the oldest record that the reader has got from each partition. */
     private final Map<PartitionName, Long> oldest = new HashMap<>();
 
+    @SuppressWarnings("UnnecessaryLambda") // The watcher is forgotten by its identity, so it must be one object.
     private final Consumer<Positions> onLogStarts = starts -> onStream.invoke(() -> logsStartAt(starts));
+
     private final Map<PartitionName, Long> logStarts = new HashMap<>();
     private Map<String, String> topicIds = Map.of();
     private ReaderView view;
