@@ -65,7 +65,7 @@ public final class DeadLetterWriter implements DeadLetters.Sender {
                     Written.failed(target == null ? "its leader has changed" : "its leader is busy"));
         }
         LogConfig config = rules.logConfig(image, topic.configs());
-        int maxLetterBytes = (int) Math.min(Integer.MAX_VALUE, config.segmentBytes());
+        int maxLetterBytes = config.segmentBytes();
         int maxBytes = Math.min(config.maxMessageBytes(), maxLetterBytes);
         return reader.read(letters)
                 .thenApplyAsync(
