@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.Node;
+import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
@@ -62,8 +63,12 @@ class TotalsTest {
                 Node.class.getClassLoader(),
                 new Class<?>[] {Node.class},
                 (self, method, with) -> switch (method.getName()) {
-                    case "metadata" -> stub(MetadataImage.class, Map.of("topics", topics, "possibleLosses", List.of()));
+                    case "metadata" ->
+                        stub(
+                                MetadataImage.class,
+                                Map.of("topics", topics, "possibleLosses", List.of(), "brokerConfig", Map.of()));
                     case "findService" -> Optional.empty();
+                    case "settings" -> BrokerSettings.defaults();
                     case "liveBrokers" -> Set.of(1, 2);
                     case "leadership" -> new Leadership(inSync.get(with[0]).get(0), 0);
                     case "leader" -> inSync.get(with[0]).get(0) == id ? handle : null;
