@@ -68,6 +68,7 @@ class TotalsTest {
                                 MetadataImage.class,
                                 Map.of("topics", topics, "possibleLosses", List.of(), "brokerConfig", Map.of()));
                     case "findService" -> Optional.empty();
+                    case "id" -> id;
                     case "settings" -> BrokerSettings.defaults();
                     case "liveBrokers" -> Set.of(1, 2);
                     case "leadership" -> new Leadership(inSync.get(with[0]).get(0), 0);
@@ -87,7 +88,8 @@ class TotalsTest {
         return (Caller) Proxy.newProxyInstance(
                 Caller.class.getClassLoader(),
                 new Class<?>[] {Caller.class},
-                (self, method, with) -> allowed.equals(with[1]));
+                (self, method, with) ->
+                        method.getName().equals("access") ? new OpenCaller().access() : allowed.equals(with[1]));
     }
 
     @Test
