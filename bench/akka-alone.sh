@@ -9,7 +9,7 @@ mkdir "$1" "$1/lib" "$1/classes"
 cp -r "${DISTRIBUTION:?}/bin" "$1"
 cp "$DISTRIBUTION"/lib/{akka,agrona,config,reactive-streams,scala,slf4j,ssl-config,sluice-actors,sluice-cluster}-*.jar "$1/lib"
 cd "$1/lib"
-javac --release 17 -proc:none -cp '*' -d ../classes "$here"/src/main/java/io/sluice/bench/start/*.java
+javac -proc:none -cp '*' -d ../classes "$here"/src/main/java/io/sluice/bench/start/*.java
 # In a manifest, a line that starts with a blank continues the one before.
 { echo 'Class-Path: '; printf '  %s\n' ./*.jar; } >../manifest
 jar --create --file sluice.jar --manifest ../manifest --main-class io.sluice.bench.start.AkkaAlone -C ../classes .

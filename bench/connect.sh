@@ -97,7 +97,7 @@ page() {
   "$sluice" connect create shop --from "postgres://bench@$PGHOST:$PGPORT/postgres" --tables orders <<<"$PGPASSWORD" >/dev/null
   report sluice create "seconds=$EPOCHREALTIME-$began"
   curl -sf -o "$data/sluice.mjs" "http://$http/sluice.js"
-  node --no-warnings --experimental-websocket "$here/connect/page.mjs" "$data/sluice.mjs" "http://$http" "$seconds" | tee -a "$out/figures.jsonl"
+  node --no-warnings "$here/connect/page.mjs" "$data/sluice.mjs" "http://$http" "$seconds" | tee -a "$out/figures.jsonl"
 }
 
 has_snapshot() { # the last record is before the marker

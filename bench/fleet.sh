@@ -44,7 +44,7 @@ if [[ $what == *stack* && $brokers == *kafka* ]]; then
   "$here/setup.sh" >&2
 fi
 [ -d "$out/connect/plugins/jdbc" ] || "$sluice" connect install jdbc --data "$out" >&2
-javac -J-XX:TieredStopAtLevel=1 --release 17 -proc:none -cp "$DISTRIBUTION/lib/*:$DISTRIBUTION/lib/sql/*" \
+javac -J-XX:TieredStopAtLevel=1 -proc:none -cp "$DISTRIBUTION/lib/*:$DISTRIBUTION/lib/sql/*" \
   -sourcepath "$here/src/main/java:$example/src" -d "$out/classes" "$here"/src/main/java/io/sluice/bench/fleet/*.java
 ulimit -n "$(ulimit -Hn)"
 

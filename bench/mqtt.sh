@@ -29,7 +29,7 @@ export BENCH_LIBS=$out
 . "$here/lib.sh"
 find_distribution
 CP="$out/classes:$DISTRIBUTION/lib/*"
-javac --release 17 -proc:none -cp "$CP" -d "$out/classes" "$here"/src/main/java/io/sluice/bench/{mqtt,measure}/*.java
+javac -proc:none -cp "$CP" -d "$out/classes" "$here"/src/main/java/io/sluice/bench/{mqtt,measure}/*.java
 ulimit -n "$(ulimit -Hn)"
 
 port=$((10000 + $$ % 90 * 100)) data=$out/data-$$ pids=() loads=() failed=0

@@ -31,10 +31,10 @@ export BENCH_LIBS=$out
 . "$here/three-nodes.sh"
 find_distribution
 classes="$out/classes:$DISTRIBUTION/lib/*:$DISTRIBUTION/lib/sql/*"
-javac -J-XX:TieredStopAtLevel=1 --release 17 -proc:none -cp "$classes" -sourcepath "$here/src/main/java" -d "$out/classes" "$here/src/main/java/io/sluice/bench/sql/Nexmark.java"
+javac -J-XX:TieredStopAtLevel=1 -proc:none -cp "$classes" -sourcepath "$here/src/main/java" -d "$out/classes" "$here/src/main/java/io/sluice/bench/sql/Nexmark.java"
 [ -d "$here/flink-peer/target/dependency" ] || mvn -B -q -f "$here/flink-peer/pom.xml" >&2
 flink="$out/flink:$here/flink-peer/target/dependency/*"
-javac -J-XX:TieredStopAtLevel=1 --release 17 -proc:none -cp "$flink" -d "$out/flink" "$here/flink-peer/FlinkPeer.java"
+javac -J-XX:TieredStopAtLevel=1 -proc:none -cp "$flink" -d "$out/flink" "$here/flink-peer/FlinkPeer.java"
 
 PORT=$((20000 + $$ % 2000)) DATA=$out/data-$$
 export HTTP_PORT=$((PORT + 2000))

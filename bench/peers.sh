@@ -33,7 +33,7 @@ export BENCH_LIBS=$here/target/tools LIBS=$here/target/kafka
 . "$here/three-nodes.sh"
 find_distribution
 classes="$out/classes:$BENCH_LIBS/classes:$DISTRIBUTION/lib/*:$(echo "$BENCH_LIBS"/amqp-client-*.jar)"
-javac --release 17 -proc:none -cp "$classes" -d "$out/classes" "$here"/src/main/java/io/sluice/bench/{peers/*,security/WireClient}.java
+javac -proc:none -cp "$classes" -d "$out/classes" "$here"/src/main/java/io/sluice/bench/{peers/*,security/WireClient}.java
 
 PORT=$((10000 + $$ % 40 * 200)) data=$out/data-$$ servers='' running=()
 clean() {

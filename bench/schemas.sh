@@ -31,7 +31,7 @@ export BENCH_LIBS=$out
 . "$here/lib.sh"
 . "$here/three-nodes.sh"
 find_distribution
-javac --release 17 -proc:none -cp "$DISTRIBUTION/lib/*" -sourcepath "$here/src/main/java" -d "$out/classes" \
+javac -proc:none -cp "$DISTRIBUTION/lib/*" -sourcepath "$here/src/main/java" -d "$out/classes" \
   "$here"/src/main/java/io/sluice/bench/{schemas/*,load/Probe}.java
 
 PORT=$((20000 + $$ % 2000)) DATA=$out/data-$$

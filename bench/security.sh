@@ -31,7 +31,7 @@ export BENCH_LIBS=$here/target/tools LIBS=$here/target/kafka
 . "$here/three-nodes.sh"
 find_distribution
 classes="$out/classes:$BENCH_LIBS/classes:$DISTRIBUTION/lib/*"
-javac --release 17 -proc:none -cp "$classes" -d "$out/classes" "$here"/src/main/java/io/sluice/bench/security/*.java
+javac -proc:none -cp "$classes" -d "$out/classes" "$here"/src/main/java/io/sluice/bench/security/*.java
 
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=bench -addext subjectAltName=IP:127.0.0.1 \
   -keyout "$out/keys.pem" -out "$out/certificate.pem" 2>"$out/load.err"

@@ -9,10 +9,10 @@ dir=${1:-$here/target}
 mkdir -p "$dir"; dir=$(cd "$dir" && pwd)
 jars() { # POM FOLDER
   [ "$2/.complete" -nt "$1" ] && return
-  mvn -q -B -ntp -f "$1" org.apache.maven.plugins:maven-dependency-plugin:3.10.0:copy-dependencies -DincludeScope=runtime -DoutputDirectory="$2"
+  mvn -q -B -ntp -f "$1" org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies -DincludeScope=runtime -DoutputDirectory="$2"
   touch "$2/.complete"
 }
 jars "$here/tools-pom.xml" "$dir/tools"
 jars "$here/kafka-peer/pom.xml" "$dir/kafka"
 mkdir -p "$dir/tools/classes"
-javac --release 17 -cp "$dir/tools/*" -d "$dir/tools/classes" "$here"/src/main/java/io/sluice/bench/{load,measure}/*.java
+javac -cp "$dir/tools/*" -d "$dir/tools/classes" "$here"/src/main/java/io/sluice/bench/{load,measure}/*.java

@@ -28,7 +28,7 @@ export BENCH_LIBS=$out
 find_distribution
 classes="$out/classes:$DISTRIBUTION/lib/*:$DISTRIBUTION/lib/sql/*"
 classes+=":$here/../extensions/sql/runtime/target/dependency/*" # plain Kafka Streams needs RocksDB's library inside its jar
-javac --release 17 -proc:none -cp "$classes" -sourcepath "$here/src/main/java" -d "$out/classes" "$here"/src/main/java/io/sluice/bench/sql/*.java
+javac -proc:none -cp "$classes" -sourcepath "$here/src/main/java" -d "$out/classes" "$here"/src/main/java/io/sluice/bench/sql/*.java
 
 PORT=$((20000 + $$ % 2000)) DATA=$out/data-$$
 export HTTP_PORT=$((PORT + 2000))

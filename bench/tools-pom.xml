@@ -18,7 +18,7 @@
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-core</artifactId><version>${log4j.version}</version></dependency>
     <!-- peers.sh runs it with the libraries of the distribution -->
     <dependency>
-      <groupId>com.rabbitmq</groupId><artifactId>amqp-client</artifactId><version>5.38.0</version>
+      <groupId>com.rabbitmq</groupId><artifactId>amqp-client</artifactId><version>5.39.0</version>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
   </dependencies>

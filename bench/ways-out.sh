@@ -36,7 +36,7 @@ DISTRIBUTION=${DISTRIBUTION:-$(find "$here/../deploy/target" -maxdepth 1 -type d
 # The programs need no more than the distribution has: Kafka's client, and the broker itself for what runs inside it.
 classes=$here/target/ways
 mkdir -p "$classes"
-javac --release 17 -proc:none -cp "$DISTRIBUTION/lib/*" -d "$classes" "$here"/src/main/java/io/sluice/bench/{measure,ways}/*.java
+javac -proc:none -cp "$DISTRIBUTION/lib/*" -d "$classes" "$here"/src/main/java/io/sluice/bench/{measure,ways}/*.java
 
 n() { awk "BEGIN{x = $1*$scale; printf \"%d\", x < 1 ? 1 : x}"; }
 record() { tee -a "$out/figures.jsonl" >&2; }

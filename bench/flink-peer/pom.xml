@@ -18,6 +18,6 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>1.7.36</version></dependency>
   </dependencies>
   <build>
-    <defaultGoal>org.apache.maven.plugins:maven-dependency-plugin:3.10.0:copy-dependencies</defaultGoal>
+    <defaultGoal>org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies</defaultGoal>
   </build>
 </project>

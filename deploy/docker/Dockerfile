@@ -1,11 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # From the root of a checkout: docker build -t sluice:0.1.0 -f deploy/docker/Dockerfile .
-ARG BASE=debian:bookworm-slim
+ARG BUILDER=maven:3.10-eclipse-temurin-25
+ARG BASE=debian:trixie-slim
 
-FROM ${BASE} AS build
-RUN apt-get update \
-    && apt-get install -y --no-install-recommends maven openjdk-17-jdk-headless \
-    && rm -rf /var/lib/apt/lists/*
+FROM ${BUILDER} AS build
 WORKDIR /src
 COPY . .
 # Tests have been run by whoever makes an image.
@@ -17,7 +15,7 @@ RUN mvn -q -B -ntp -Pquick -pl deploy -am package \
 FROM ${BASE}
 # Group 0 may write the data, because OpenShift runs an image as an arbitrary user of that group.
 RUN apt-get update \
-    && apt-get install -y --no-install-recommends openjdk-17-jre-headless \
+    && apt-get install -y --no-install-recommends openjdk-25-jre-headless \
     && rm -rf /var/lib/apt/lists/* \
     && groupadd --gid 10001 sluice \
     && useradd --uid 10001 --gid sluice --no-create-home --home-dir /var/lib/sluice --shell /usr/sbin/nologin sluice \

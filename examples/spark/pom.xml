@@ -11,6 +11,6 @@
     <dependency><groupId>org.apache.spark</groupId><artifactId>spark-sql-kafka-0-10_2.13</artifactId><version>${spark.version}</version></dependency>
   </dependencies>
   <build>
-    <defaultGoal>org.apache.maven.plugins:maven-dependency-plugin:3.10.0:copy-dependencies</defaultGoal>
+    <defaultGoal>org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies</defaultGoal>
   </build>
 </project>

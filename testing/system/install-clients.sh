@@ -34,7 +34,7 @@ once() { # FOLDER COMMAND..
   touch "$folder/.complete"
 }
 jars() { # FOLDER PROJECT MAVEN_OPTION
-  once "$dir/$1" mvn -q -B -ntp -f "$here/clients/$2/pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.10.0:copy-dependencies \
+  once "$dir/$1" mvn -q -B -ntp -f "$here/clients/$2/pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies \
     -DincludeScope=runtime -DoutputDirectory="$dir/$1" "$3"
   echo "$1: $(find "$dir/$1" -name '*.jar' | wc -l) jars"
 }

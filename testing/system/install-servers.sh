@@ -25,7 +25,7 @@ install_seaweedfs() { # FOLDER
 }
 
 install_opensearch() { # FOLDER
-  mvn -q -B -ntp -f "$here/clients/opensearch/pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.10.0:copy-dependencies \
+  mvn -q -B -ntp -f "$here/clients/opensearch/pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies \
     -DincludeScope=runtime -DoutputDirectory="$1"
   javac -J-XX:TieredStopAtLevel=1 -proc:none -cp "$1/*" -d "$1/classes" "$here/clients/opensearch/OpenSearchNode.java"
 }

@@ -48,7 +48,6 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <excludeArtifactIds>${sluice.engine.shared}</excludeArtifactIds>
-              <silent>true</silent>
             </configuration>
           </execution>
         </executions>

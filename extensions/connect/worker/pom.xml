@@ -24,7 +24,7 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>jakarta.ws.rs</groupId><artifactId>jakarta.ws.rs-api</artifactId></dependency>
     <!-- Connect's signatures have its types, but Connect declares it only for run time -->
-    <dependency><groupId>org.apache.maven</groupId><artifactId>maven-artifact</artifactId><version>${connect.maven.version}</version></dependency>
+    <dependency><groupId>org.apache.maven</groupId><artifactId>maven-artifact</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
   </dependencies>
@@ -54,7 +54,6 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <excludeArtifactIds>${sluice.engine.shared}</excludeArtifactIds>
-              <silent>true</silent>
             </configuration>
           </execution>
         </executions>

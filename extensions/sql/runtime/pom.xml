@@ -72,7 +72,6 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <excludeArtifactIds>${sluice.engine.shared}</excludeArtifactIds>
-              <silent>true</silent>
             </configuration>
           </execution>
         </executions>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Subscriptions, tables, work queues, SQL queries and producing, for browsers and Node 20 or newer. The protocol is
+ * Subscriptions, tables, work queues, SQL queries and producing, for browsers and Node 26 or newer. The protocol is
  * described in docs/reference/websocket.md, and the types in sluice.d.ts.
  */
 export { SluiceError } from './error.js';

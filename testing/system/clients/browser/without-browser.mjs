@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Runs the script of the README's page without a browser: node --experimental-websocket without-browser.mjs URL
+// Runs the script of the README's page without a browser: node without-browser.mjs URL
 // It connects as a page of that origin, and every text that it shows is printed.
 const url = new URL(process.argv[2]);
 

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Every command in every phase of a partition: who waits for an answer gets it, what a command holds is let go of, and nothing but an end ends
- * the partition. Java 17 can't let the compiler see to it that a sealed command is handled.
+ * the partition.
  */
 class PartitionCommandsTest {
     private static final AtomicInteger ANSWERS = new AtomicInteger();

@@ -95,7 +95,7 @@ final class UserCommand {
         return password;
     }
 
-    @SuppressWarnings("SystemConsoleNull") // before Java 22 there is no console if the output is redirected
+    @SuppressWarnings("SystemConsoleNull") // there is no console if the output is redirected
     private static String ask(String name) {
         Console console = System.console();
         if (console == null) {

@@ -107,7 +107,8 @@ final class RunningNode implements SluiceNode {
         this.registration = new BrokerRegistration(parts, stopping::get);
         this.tasks = new PeriodicTasks(this, parts, backlogs);
         ClusterMetrics.bind(this, parts);
-        parts.system.getWhenTerminated().whenCompleteAsync((done, failure) -> release());
+        // Releasing blocks, and the common pool has a single thread on two cores.
+        parts.system.getWhenTerminated().whenCompleteAsync((_, _) -> release(), Thread.ofPlatform().name("sluice-release").daemon()::start);
         CoordinatedShutdown.get(parts.system)
                 .addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "partitions", this::stopByItself);
     }

@@ -116,9 +116,7 @@ final class Pem {
                 () -> new GeneralSecurityException("the private key is encrypted; set ssl.key.password"));
         try {
             EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(key);
-            // Java 17 names the cipher of PBES2 only in the parameters.
-            String name =
-                    info.getAlgName().equals("PBES2") ? info.getAlgParameters().toString() : info.getAlgName();
+            String name = info.getAlgName();
             Cipher cipher = Cipher.getInstance(name);
             cipher.init(
                     Cipher.DECRYPT_MODE,

@@ -67,7 +67,7 @@ class HeapChoiceTest {
     }
 
     private List<String> start(String options) throws Exception {
-        write("release", "JAVA_VERSION=\"17.0.1\"\n");
+        write("release", "JAVA_VERSION=\"25.0.1\"\n");
         assertThat(write("bin/java", "#!/bin/sh\nprintf '%s\\n' \"$@\"\n")
                         .toFile()
                         .setExecutable(true))

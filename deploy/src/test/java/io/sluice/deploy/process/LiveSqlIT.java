@@ -348,7 +348,7 @@ class LiveSqlIT {
         Files.writeString(folder.resolve("test.mjs"), text);
         Path output = folder.resolve("output");
         Process script = new ProcessBuilder(
-                        "node", "--experimental-websocket", "--no-warnings", "test.mjs", node.http())
+                        "node", "--no-warnings", "test.mjs", node.http())
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())

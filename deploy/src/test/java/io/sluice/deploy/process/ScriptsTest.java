@@ -56,10 +56,10 @@ class ScriptsTest {
         Files.createDirectories(home.resolve("bin"));
         Files.createDirectories(home.resolve("lib"));
         launcher = Files.copy(Path.of("src/dist/bin/sluice"), home.resolve("bin/sluice"));
-        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
+        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
         assertThat(Files.writeString(home.resolve("bin/java"), JAVA).toFile().setExecutable(true))
                 .isTrue();
-        archive = Files.writeString(home.resolve("lib/sluice-17.0.1-node.jsa"), "old");
+        archive = Files.writeString(home.resolve("lib/sluice-25.0.1-node.jsa"), "old");
     }
 
     @ParameterizedTest
@@ -79,8 +79,8 @@ class ScriptsTest {
 
     @Test
     void aPrepareThatSucceedsRemovesOtherArchives() throws Exception {
-        Files.writeString(home.resolve("lib/sluice-17.0.0-node.jsa"), "older");
-        Files.writeString(home.resolve("lib/sluice-17.0.1.jsa"), "of an earlier build");
+        Files.writeString(home.resolve("lib/sluice-25.0.0-node.jsa"), "older");
+        Files.writeString(home.resolve("lib/sluice-25.0.1.jsa"), "of an earlier build");
 
         assertThat(run(0, "sh", launcher, "prepare").exitCode()).isZero();
 
@@ -90,14 +90,14 @@ class ScriptsTest {
     @ParameterizedTest
     @CsvSource({"start, node", "topics list, commands"})
     void aNodeAndTheCommandsHaveTheirOwnArchives(String words, String program) throws Exception {
-        Files.writeString(home.resolve("lib/sluice-17.0.1-commands.jsa"), "old");
+        Files.writeString(home.resolve("lib/sluice-25.0.1-commands.jsa"), "old");
         Files.writeString(home.resolve("bin/java"), "#!/bin/sh\necho \"$@\"\n");
 
         Result result = run(0, "sh", launcher, words);
 
         assertThat(result.output())
                 .containsOnlyOnce("-XX:SharedArchiveFile=")
-                .contains("/lib/sluice-17.0.1-" + program + ".jsa ");
+                .contains("/lib/sluice-25.0.1-" + program + ".jsa ");
     }
 
     @Test
@@ -107,7 +107,7 @@ class ScriptsTest {
         assertThat(run(0, "sh", launcher, "prepare").exitCode()).isZero();
 
         assertThat(archive).hasContent("new");
-        assertThat(home.resolve("lib/sluice-17.0.1-commands.jsa")).hasContent("new");
+        assertThat(home.resolve("lib/sluice-25.0.1-commands.jsa")).hasContent("new");
     }
 
     @Test

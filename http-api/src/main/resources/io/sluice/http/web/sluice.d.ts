@@ -107,7 +107,7 @@ export interface SubscribeOptions {
   grant?: GrantSource;
   /** Ends the subscription when it is aborted. */
   signal?: AbortSignal;
-  /** A class like the browser's, where there is none: Node 20. */
+  /** A class to use instead of the global `WebSocket`, such as that of the package `ws`. */
   WebSocket?: unknown;
 }
 

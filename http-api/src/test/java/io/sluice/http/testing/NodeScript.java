@@ -31,7 +31,7 @@ public final class NodeScript {
         Path output = folder.resolve("output");
         return new NodeScript(
                 output,
-                new ProcessBuilder("node", "--experimental-websocket", "--no-warnings", "test.mjs")
+                new ProcessBuilder("node", "--no-warnings", "test.mjs")
                         .directory(folder.toFile())
                         .redirectErrorStream(true)
                         .redirectOutput(output.toFile())

@@ -153,7 +153,6 @@ final class QueueWorkers {
     void javaScript(SluiceBroker broker, int window) throws Exception {
         Process node = new ProcessBuilder(
                         "node",
-                        "--experimental-websocket",
                         "--no-warnings",
                         "worker.mjs",
                         broker.http().orElseThrow().toString(),

@@ -184,7 +184,7 @@ class RealClientsIT {
             }
         }
         String http = broker.http().orElseThrow().toString();
-        join("page", "node", "--experimental-websocket", "--no-warnings", program("page.mjs"), "page", http);
+        join("page", "node", "--no-warnings", program("page.mjs"), "page", http);
         joinWithHiveMq3();
         joinWithHiveMq5();
         joinWithKafka();

@@ -233,7 +233,6 @@ class GrantClientsIT {
         Path output = folder.resolve("output");
         Process process = new ProcessBuilder(
                         "node",
-                        "--experimental-websocket",
                         "--no-warnings",
                         Files.writeString(folder.resolve("test.mjs"), script).toString(),
                         broker.http().orElseThrow().toString(),

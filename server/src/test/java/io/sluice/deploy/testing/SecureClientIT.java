@@ -125,7 +125,6 @@ class SecureClientIT {
         Requirement.NODE.check();
         var node = new ProcessBuilder(
                         "node",
-                        "--experimental-websocket",
                         "--no-warnings",
                         "--input-type=module",
                         "-e",

@@ -19,7 +19,7 @@ final class Secret {
     private Secret() {}
 
     /** From the environment, a prompt or the first line of standard input. Empty if there is none. */
-    @SuppressWarnings("SystemConsoleNull") // before Java 22 there is no console if the output is redirected
+    @SuppressWarnings("SystemConsoleNull") // there is no console if the output is redirected
     static String read(String prompt) throws IOException {
         String inherited = System.getenv(VARIABLE);
         if (inherited != null) {

@@ -105,13 +105,12 @@ final class ChildProcess {
         words.addAll(List.of("-Xmx512m", "-XX:+ExitOnOutOfMemoryError", "-XX:+PerfDisableSharedMem"));
         // As for the broker: with the JVM's own limits on inlining, compiling takes three times the CPU.
         words.addAll(List.of("-XX:InlineSmallCode=1000", "-XX:FreqInlineSize=200"));
-        words.addAll(List.of("-Dfile.encoding=UTF-8", "-Djava.awt.headless=true"));
+        words.add("-Djava.awt.headless=true");
         if (launch.javaOptions().stream().noneMatch(option -> option.matches("-XX:\\+Use\\w+GC"))) {
             words.add("-XX:+UseSerialGC");
         }
-        if (Runtime.version().feature() >= 24) {
-            words.add("--enable-native-access=ALL-UNNAMED");
-        }
+        // The codecs, RocksDB and Protobuf use what these allow, and the JVM would warn of it at each start.
+        words.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
         if (CODECS != null) {
             words.add("-Dorg.xerial.snappy.lib.path=" + CODECS);
         }

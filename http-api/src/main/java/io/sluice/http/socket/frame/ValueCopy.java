@@ -4,7 +4,6 @@ package io.sluice.http.socket.frame;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.io.NumberOutput;
 import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.dataformat.cbor.CBORParser;
 import java.io.IOException;
@@ -39,8 +38,7 @@ final class ValueCopy {
         double near = Double.parseDouble(text);
         try {
             BigDecimal exact = new BigDecimal(text);
-            // Before Java 19, Double.toString does not always find the shortest digits.
-            if (Double.isInfinite(near) || exact.compareTo(new BigDecimal(NumberOutput.toString(near, true))) != 0) {
+            if (Double.isInfinite(near) || exact.compareTo(BigDecimal.valueOf(near)) != 0) {
                 out.writeNumber(exact);
                 return;
             }

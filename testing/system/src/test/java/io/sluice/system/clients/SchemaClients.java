@@ -36,7 +36,6 @@ final class SchemaClients implements AutoCloseable {
                 "schemas-node",
                 Command.of(
                                 "node",
-                                "--experimental-websocket",
                                 file("clients.cjs").toString())
                         .withEnvironment("NODE_PATH", modules.toString()));
         python = new Daemon(

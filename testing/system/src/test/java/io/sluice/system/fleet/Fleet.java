@@ -63,7 +63,7 @@ final class Fleet implements AutoCloseable {
         String urls = cluster.nodes().stream().map(TestNode::http).collect(joining(","));
         launch(
                 "pages",
-                Command.of("node", "--no-warnings", "--experimental-websocket")
+                Command.of("node", "--no-warnings")
                         .with(Installed.program("subscribers/fleet.mjs").toString(), file(""), CUSTOMERS_TRUCK, urls)
                         .withEnvironment(
                                 "NODE_EXTRA_CA_CERTS",

@@ -73,7 +73,7 @@ final class NewUser {
         String address = "http://127.0.0.1:8000/" + example;
         String code = Files.readString(Checkout.file("examples/" + example));
         assertThat(text).contains(address, code.substring(code.indexOf("<script")));
-        return type("node --no-warnings --experimental-websocket " + Installed.program("browser/without-browser.mjs")
+        return type("node --no-warnings " + Installed.program("browser/without-browser.mjs")
                 + " " + address);
     }
 

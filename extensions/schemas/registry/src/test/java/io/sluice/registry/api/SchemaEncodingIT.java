@@ -434,7 +434,7 @@ class SchemaEncodingIT {
                 """);
 
         Process script = new ProcessBuilder(
-                        "node", "--experimental-websocket", "--no-warnings", "test.mjs", node.base.toString(), topic)
+                        "node", "--no-warnings", "test.mjs", node.base.toString(), topic)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .start();
