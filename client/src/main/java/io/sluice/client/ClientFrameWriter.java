@@ -134,9 +134,10 @@ final class ClientFrameWriter {
 
     private static void positions(CborWriter out, Positions positions) {
         SortedMap<String, SortedMap<Integer, Long>> topics = new TreeMap<>();
-        positions.offsets().forEach((partition, next) -> topics.computeIfAbsent(
-                        partition.topic(), topic -> new TreeMap<>())
-                .put(partition.partition(), next));
+        positions
+                .offsets()
+                .forEach((partition, next) -> topics.computeIfAbsent(partition.topic(), topic -> new TreeMap<>())
+                        .put(partition.partition(), next));
         out.map(topics.size());
         topics.forEach((topic, partitions) -> {
             out.text(topic).map(partitions.size());

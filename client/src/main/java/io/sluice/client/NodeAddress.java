@@ -32,14 +32,13 @@ final class NodeAddress {
      */
     static URI socket(URI node, String path) {
         String scheme = node.getScheme() == null ? "" : node.getScheme().toLowerCase(Locale.ROOT);
-        String socketScheme =
-                switch (scheme) {
-                    case "http", "ws" -> "ws";
-                    case "https", "wss" -> "wss";
-                    default ->
-                        throw new IllegalArgumentException("'" + node
-                                + "' is not the address of a node: expected http://HOST:PORT (or https, ws, wss)");
-                };
+        String socketScheme = switch (scheme) {
+            case "http", "ws" -> "ws";
+            case "https", "wss" -> "wss";
+            default ->
+                throw new IllegalArgumentException(
+                        "'" + node + "' is not the address of a node: expected http://HOST:PORT (or https, ws, wss)");
+        };
         if (node.getHost() == null || node.getRawQuery() != null) {
             throw new IllegalArgumentException("'" + node
                     + "' is not the address of a node: expected http://HOST:PORT or http://HOST:PORT/PREFIX");

@@ -318,12 +318,11 @@ final class ServerFrameReader {
     }
 
     private Gap gap() throws CborException {
-        Gap.Reason why =
-                switch (need("reason", reason)) {
-                    case "dropped" -> Gap.Reason.DROPPED;
-                    case "deleted" -> Gap.Reason.DELETED;
-                    default -> Gap.Reason.OTHER;
-                };
+        Gap.Reason why = switch (need("reason", reason)) {
+            case "dropped" -> Gap.Reason.DROPPED;
+            case "deleted" -> Gap.Reason.DELETED;
+            default -> Gap.Reason.OTHER;
+        };
         return new Gap(need("topic", topic), need("partition", partition), need("from", from), need("to", to), why);
     }
 

@@ -28,9 +28,10 @@ final class TransactionJson {
         body.put("records", records.stream().map(TransactionJson::record).toList());
         if (!consumed.isEmpty()) {
             Map<String, Map<Integer, Long>> positions = new LinkedHashMap<>();
-            consumed.offsets().forEach((partition, offset) -> positions
-                    .computeIfAbsent(partition.topic(), topic -> new LinkedHashMap<>())
-                    .put(partition.partition(), offset));
+            consumed.offsets()
+                    .forEach((partition, offset) -> positions
+                            .computeIfAbsent(partition.topic(), topic -> new LinkedHashMap<>())
+                            .put(partition.partition(), offset));
             body.put("group", group);
             body.put("positions", positions);
         }
@@ -100,10 +101,11 @@ final class TransactionJson {
     static Positions positions(Map<String, Object> answer) {
         Map<TopicPartition, Long> offsets = new HashMap<>();
         try {
-            object(answer.get("positions")).forEach((topic, partitions) -> object(partitions)
-                    .forEach((partition, offset) -> offsets.put(
-                            new TopicPartition(topic.toString(), Integer.parseInt(partition.toString())),
-                            Long.parseLong(String.valueOf(offset)))));
+            object(answer.get("positions"))
+                    .forEach((topic, partitions) -> object(partitions)
+                            .forEach((partition, offset) -> offsets.put(
+                                    new TopicPartition(topic.toString(), Integer.parseInt(partition.toString())),
+                                    Long.parseLong(String.valueOf(offset)))));
             return Positions.of(offsets);
         } catch (IllegalArgumentException e) {
             throw new SluiceException(

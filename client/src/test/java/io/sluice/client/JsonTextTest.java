@@ -38,7 +38,8 @@ class JsonTextTest {
     void truncatedAndInvalidDocumentsAreRefused() {
         Stream<String> truncated = IntStream.range(0, DOCUMENT.length()).mapToObj(end -> DOCUMENT.substring(0, end));
         Stream<String> invalid = Stream.of("<html>", "{} {}", "{\"a\": \"\\x\"}", "{\"a\": " + "[".repeat(100_000));
-        assertThat(Stream.concat(truncated, invalid)).allSatisfy(text -> assertThatThrownBy(() -> JsonText.parse(text))
-                .isInstanceOf(IllegalArgumentException.class));
+        assertThat(Stream.concat(truncated, invalid))
+                .allSatisfy(text ->
+                        assertThatThrownBy(() -> JsonText.parse(text)).isInstanceOf(IllegalArgumentException.class));
     }
 }

@@ -53,9 +53,10 @@ class ProduceIT {
             assertThat(done(subscriber)).isEqualTo(3_000);
             producing.assertEachOnceAndInOrder(3_000);
             assertThat(acknowledged).hasSize(3_000);
-            assertThat(acknowledged).allSatisfy(one -> assertThat(
-                            producing.values(one.partition()).get((int) one.offset()))
-                    .isEqualTo(one.record().valueAsString()));
+            assertThat(acknowledged)
+                    .allSatisfy(
+                            one -> assertThat(producing.values(one.partition()).get((int) one.offset()))
+                                    .isEqualTo(one.record().valueAsString()));
             await().until(() -> server.openConnections() == 0);
         }
     }

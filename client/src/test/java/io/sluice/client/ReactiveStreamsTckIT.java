@@ -83,8 +83,9 @@ class ReactiveStreamsTckIT {
                                         ? "skipped"
                                         : skipped.getThrowable().getMessage()))));
         int found = tests.size() + byUntested.get(true).size();
-        tests.add(DynamicTest.dynamicTest("all tests of the specification were run", () -> assertThat(found)
-                .isEqualTo(expected)));
+        tests.add(DynamicTest.dynamicTest(
+                "all tests of the specification were run",
+                () -> assertThat(found).isEqualTo(expected)));
         return tests;
     }
 

@@ -72,8 +72,10 @@ class TransactionalWriterIT {
     }
 
     private static void assertFails(CompletableFuture<Void> commit, String code) {
-        assertThatThrownBy(commit::get).cause().isInstanceOfSatisfying(SluiceException.class, e -> assertThat(e.code())
-                .isEqualTo(code));
+        assertThatThrownBy(commit::get)
+                .cause()
+                .isInstanceOfSatisfying(
+                        SluiceException.class, e -> assertThat(e.code()).isEqualTo(code));
     }
 
     @Test

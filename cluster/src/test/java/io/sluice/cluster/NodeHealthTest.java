@@ -29,8 +29,9 @@ class NodeHealthTest {
         assertThat(node.health()).isEqualTo(Health.ready("leads 0 partitions and follows 0"));
 
         SluiceNodeTest.create(node, "orders", 3);
-        Awaitility.await().untilAsserted(() -> assertThat(node.health())
-                .isEqualTo(Health.ready("leads 3 partitions and follows 0")));
+        Awaitility.await()
+                .untilAsserted(
+                        () -> assertThat(node.health()).isEqualTo(Health.ready("leads 3 partitions and follows 0")));
 
         await(node.stop());
         assertThat(node.health()).isEqualTo(Health.notYet("stopping"));

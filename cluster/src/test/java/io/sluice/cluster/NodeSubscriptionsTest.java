@@ -126,8 +126,9 @@ class NodeSubscriptionsTest {
 
         // Then
         assertThat(values(subscription.second(), 1)).containsExactly("a");
-        Awaitility.await().untilAsserted(() -> assertThat(subscription.first().positions())
-                .isEqualTo(Positions.parse("growing:0=0,1=0,2=1")));
+        Awaitility.await()
+                .untilAsserted(() ->
+                        assertThat(subscription.first().positions()).isEqualTo(Positions.parse("growing:0=0,1=0,2=1")));
     }
 
     @Test
@@ -219,8 +220,9 @@ class NodeSubscriptionsTest {
         assertThatThrownBy(() -> await(events.pull()))
                 .isInstanceOf(ExecutionException.class)
                 .cause()
-                .isInstanceOfSatisfying(SubscriptionException.class, refused -> assertThat(refused.code())
-                        .isEqualTo(code))
+                .isInstanceOfSatisfying(
+                        SubscriptionException.class,
+                        refused -> assertThat(refused.code()).isEqualTo(code))
                 .hasMessage(message);
     }
 }

@@ -124,9 +124,10 @@ class SluiceNodeTest {
         assertThat(unexpected.get()).isNull();
         assertThat(ids).doesNotHaveDuplicates();
         UUID last = node.metadata().topic("orders").orElseThrow().id();
-        Awaitility.await().untilAsserted(() -> assertThat(folders("orders"))
-                .as("only the folders of the topic that is there")
-                .allMatch(folder -> folder.endsWith(PartitionFolders.text(last))));
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(folders("orders"))
+                        .as("only the folders of the topic that is there")
+                        .allMatch(folder -> folder.endsWith(PartitionFolders.text(last))));
         await(node.stop());
     }
 
@@ -145,8 +146,9 @@ class SluiceNodeTest {
         // Then
         assertThat(await(woken).topic()).isEqualTo("orders");
         assertThat(append(leader, "late"))
-                .isInstanceOfSatisfying(AppendResult.Rejected.class, rejected -> assertThat(rejected.error())
-                        .isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER));
+                .isInstanceOfSatisfying(
+                        AppendResult.Rejected.class,
+                        rejected -> assertThat(rejected.error()).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER));
         await(node.stop());
     }
 
@@ -305,8 +307,9 @@ class SluiceNodeTest {
         // Then
         assertThat(changed.get(0).error()).as(changed.toString()).isEqualTo(ErrorCode.NONE);
         assertThat(append(leader, "x".repeat(500)))
-                .isInstanceOfSatisfying(AppendResult.Rejected.class, rejected -> assertThat(rejected.error())
-                        .isEqualTo(ErrorCode.MESSAGE_TOO_LARGE));
+                .isInstanceOfSatisfying(
+                        AppendResult.Rejected.class,
+                        rejected -> assertThat(rejected.error()).isEqualTo(ErrorCode.MESSAGE_TOO_LARGE));
         await(node.stop());
     }
 

@@ -72,11 +72,12 @@ class PackagesTest {
             .that()
             .resideOutsideOfPackage("io.sluice.kafka.wire..")
             .should()
-            .callConstructorWhere(describe("ResponseEntries has a factory for the class", call -> Stream.of(
-                            ResponseEntries.class.getDeclaredMethods())
-                    .map(Method::getReturnType)
-                    .filter(Message.class::isAssignableFrom)
-                    .anyMatch(call.getTargetOwner()::isEquivalentTo)));
+            .callConstructorWhere(describe(
+                    "ResponseEntries has a factory for the class",
+                    call -> Stream.of(ResponseEntries.class.getDeclaredMethods())
+                            .map(Method::getReturnType)
+                            .filter(Message.class::isAssignableFrom)
+                            .anyMatch(call.getTargetOwner()::isEquivalentTo)));
 
     /** The collections of generated messages inherit their methods from {@code ImplicitLinkedHashCollection}. */
     private static boolean isForbidden(JavaClass type) {

@@ -107,8 +107,9 @@ class PartitionLogRulesTest {
         assertThat(append(records(10, 3).producer(1, (short) 0, 2))).isEqualTo(new Appended(2, 4, -1, 0));
         assertThat(append(records(10, 2).producer(1, (short) 0, 0))).isEqualTo(new Duplicate(0, 1, -1, 0));
         assertThat(append(records(10, 1).producer(1, (short) 0, 9)))
-                .isInstanceOfSatisfying(Rejected.class, refused -> assertThat(refused.error())
-                        .isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER));
+                .isInstanceOfSatisfying(
+                        Rejected.class,
+                        refused -> assertThat(refused.error()).isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER));
         assertThat(append(records(10, 1).producer(2, (short) 0, 7))).isInstanceOf(Rejected.class);
         log.close();
         reopen();

@@ -72,9 +72,10 @@ public final class RangeReader {
     public CompletableFuture<DecodedBatch> decodedAt(long offset, RecordDecoder decoder) {
         return decoder.equals(RecordDecoder.NONE)
                 ? batchAt(offset)
-                : batchAt(offset).thenCompose(batch -> DecodedParts.of(
-                                batch, decoder, partition.name().topic())
-                        .at(offset, executor));
+                : batchAt(offset)
+                        .thenCompose(batch -> DecodedParts.of(
+                                        batch, decoder, partition.name().topic())
+                                .at(offset, executor));
     }
 
     /** Frees the batches that were read last. */

@@ -124,8 +124,10 @@ final class RemotePartitionReader implements PartitionReader {
         if (kept != null && !kept.batches().isEmpty()) {
             return CompletableFuture.completedFuture(kept);
         }
-        return shared.read(offset, () -> ask(new RemoteLogs.Read(key, isolation.bound(), offset, maxBytes))
-                .thenCompose(answer -> answered(answer, offset, maxBytes)));
+        return shared.read(
+                offset,
+                () -> ask(new RemoteLogs.Read(key, isolation.bound(), offset, maxBytes))
+                        .thenCompose(answer -> answered(answer, offset, maxBytes)));
     }
 
     private CompletionStage<PartitionRead> answered(Answer answer, long offset, int maxBytes) {

@@ -39,8 +39,9 @@ class LostLeadershipTest {
 
         // Then
         assertThat(append.get(90, TimeUnit.SECONDS))
-                .isInstanceOfSatisfying(AppendResult.Rejected.class, rejected -> assertThat(rejected.error())
-                        .isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER));
+                .isInstanceOfSatisfying(
+                        AppendResult.Rejected.class,
+                        rejected -> assertThat(rejected.error()).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER));
         assertThat(PartitionRig.next(rig.resigned)).isSameAs(leader);
         MemoryStore store = rig.store(0);
         assertThat(store.pendingBytes()).as("prepared still").isZero();

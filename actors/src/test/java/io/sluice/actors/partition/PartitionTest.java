@@ -127,8 +127,9 @@ class PartitionTest {
         PartitionRig.append(handle, 5).get(90, TimeUnit.SECONDS);
         rig.store(0).diskFull = true;
         assertThat(PartitionRig.append(handle, 5).get(90, TimeUnit.SECONDS))
-                .isInstanceOfSatisfying(AppendResult.Rejected.class, rejected -> assertThat(rejected.error())
-                        .isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR));
+                .isInstanceOfSatisfying(
+                        AppendResult.Rejected.class,
+                        rejected -> assertThat(rejected.error()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR));
         assertThat(handle.view().highWatermark()).as("readers go on").isEqualTo(1);
         assertThat(rig.meters.diskFullRefusals.sum()).isEqualTo(1);
 
@@ -152,8 +153,10 @@ class PartitionTest {
         AppendResult result = PartitionRig.append(handle, 5).get(90, TimeUnit.SECONDS);
 
         // Then
-        assertThat(result).isInstanceOfSatisfying(AppendResult.Rejected.class, rejected -> assertThat(rejected.error())
-                .isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR));
+        assertThat(result)
+                .isInstanceOfSatisfying(
+                        AppendResult.Rejected.class,
+                        rejected -> assertThat(rejected.error()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR));
         assertThat(PartitionRig.next(rig.failures)).contains("t-0").contains("input/output error");
         assertThat(PartitionRig.next(rig.resigned)).isSameAs(handle);
         assertThat(handle.isClosed()).isTrue();

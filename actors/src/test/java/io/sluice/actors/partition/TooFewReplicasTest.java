@@ -60,8 +60,10 @@ class TooFewReplicasTest {
         AppendResult refused = append(handle, ALL).get();
 
         // Then
-        assertThat(refused).isInstanceOfSatisfying(AppendResult.Rejected.class, rejected -> assertThat(rejected.error())
-                .isEqualTo(ErrorCode.NOT_ENOUGH_REPLICAS));
+        assertThat(refused)
+                .isInstanceOfSatisfying(
+                        AppendResult.Rejected.class,
+                        rejected -> assertThat(rejected.error()).isEqualTo(ErrorCode.NOT_ENOUGH_REPLICAS));
         assertThat(handle.view().logEndOffset()).isZero();
         assertThat(append(handle, LEADER).get()).isInstanceOf(AppendResult.Appended.class);
     }

@@ -176,7 +176,9 @@ class TransactionGateTest {
     }
 
     private static void assertRefused(AppendResult result, ErrorCode error) {
-        assertThat(result).isInstanceOfSatisfying(AppendResult.Rejected.class, rejected -> assertThat(rejected.error())
-                .isEqualTo(error));
+        assertThat(result)
+                .isInstanceOfSatisfying(
+                        AppendResult.Rejected.class,
+                        rejected -> assertThat(rejected.error()).isEqualTo(error));
     }
 }

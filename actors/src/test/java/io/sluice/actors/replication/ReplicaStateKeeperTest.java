@@ -89,8 +89,9 @@ class ReplicaStateKeeperTest {
         keeper.put(new ReplicaKey(TOPIC, 0), new ReplicaState(0, 0), answers::add);
 
         // Then
-        assertThat(answers).singleElement().satisfies(failure -> assertThat(failure)
-                .hasMessage("the node stops"));
+        assertThat(answers)
+                .singleElement()
+                .satisfies(failure -> assertThat(failure).hasMessage("the node stops"));
     }
 
     @Test

@@ -61,13 +61,12 @@ public class TaskAssignorBenchmark {
         String[] numbers = size.split("/", 2);
         int partitions = Integer.parseInt(numbers[0]) / SUBTOPOLOGIES.size();
         int after = Integer.parseInt(numbers[1]);
-        int before =
-                switch (change) {
-                    case "fresh" -> 0;
-                    case "join" -> after - THREADS;
-                    case "leave" -> after + THREADS;
-                    default -> throw new IllegalArgumentException("The change must be fresh, join or leave");
-                };
+        int before = switch (change) {
+            case "fresh" -> 0;
+            case "join" -> after - THREADS;
+            case "leave" -> after + THREADS;
+            default -> throw new IllegalArgumentException("The change must be fresh, join or leave");
+        };
         assignment = switch (assignor) {
             case "sluice" ->
                 sluice(partitions, after, sluice(partitions, before, List.of()).call());

@@ -131,10 +131,12 @@ public final class ShareGroups {
         long before = server.liveHeapBytes();
         long untilNs = System.nanoTime() + FILL_TIMEOUT_NS;
         var held = new LongAdder();
-        var allHold = new CyclicBarrier(CONSUMERS, () -> new Figures(options.text("label"), "held")
-                .with("in_delivery", held.sum())
-                .with("heap_growth_mb", (server.liveHeapBytes() - before) / 1e6)
-                .print());
+        var allHold = new CyclicBarrier(
+                CONSUMERS,
+                () -> new Figures(options.text("label"), "held")
+                        .with("in_delivery", held.sum())
+                        .with("heap_growth_mb", (server.liveHeapBytes() - before) / 1e6)
+                        .print());
         Parallel.run(CONSUMERS, index -> {
             try (var consumer =
                     consumer("held", Map.of("max.poll.records", records / CONSUMERS, "fetch.max.bytes", 8 << 20))) {

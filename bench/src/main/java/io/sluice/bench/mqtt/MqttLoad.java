@@ -208,8 +208,9 @@ public final class MqttLoad {
         if (processes > 1) {
             Path folder = Path.of(options.text("folder"));
             Files.createFile(folder.resolve(phase + options.text("process")));
-            fleet.await("the other processes to be " + phase, () -> IntStream.range(0, processes)
-                    .allMatch(i -> Files.exists(folder.resolve(phase + i))));
+            fleet.await(
+                    "the other processes to be " + phase,
+                    () -> IntStream.range(0, processes).allMatch(i -> Files.exists(folder.resolve(phase + i))));
         }
     }
 

@@ -37,12 +37,11 @@ final class OneRecord implements Workload {
     public void run(Server server, boolean warmup, ObjDoubleConsumer<String> figures) throws Exception {
         int count = (int) Math.max(1, (warmup ? 30_000 : 4_000) * scale);
         var times = new Histogram();
-        try (Clients clients =
-                switch (server.label()) {
-                    case "redis" -> new RedisClients(server.port());
-                    case "nats" -> new NatsClients(server.port());
-                    default -> new KafkaClients(server.port(), Topic.create(server, 1));
-                }) {
+        try (Clients clients = switch (server.label()) {
+            case "redis" -> new RedisClients(server.port());
+            case "nats" -> new NatsClients(server.port());
+            default -> new KafkaClients(server.port(), Topic.create(server, 1));
+        }) {
             double before = server.cpuSeconds();
             for (int i = 0; i < count; i++) {
                 clients.askForNext();

@@ -68,13 +68,17 @@ final class Throughput implements Workload {
                         fetches * BATCHES_PER_FETCH, WireClient.produce(new TopicPartition(topic, index), batch)));
         figures.accept("write: CPU, s/GB", cpu / gigabytes);
         figures.accept("write: of that in the kernel, s/GB", (server.kernelSeconds() - kernelBefore) / gigabytes);
-        cpu = cpuOf(server, clients, 1, index -> IntStream.range(0, READ_PASSES * fetches)
-                .mapToObj(i -> WireClient.fetch(
-                        new TopicPartition(topic, index),
-                        (long) (i % fetches) * BATCHES_PER_FETCH * load.batchRecords(),
-                        BATCHES_PER_FETCH * batch.sizeInBytes(),
-                        0))
-                .toList());
+        cpu = cpuOf(
+                server,
+                clients,
+                1,
+                index -> IntStream.range(0, READ_PASSES * fetches)
+                        .mapToObj(i -> WireClient.fetch(
+                                new TopicPartition(topic, index),
+                                (long) (i % fetches) * BATCHES_PER_FETCH * load.batchRecords(),
+                                BATCHES_PER_FETCH * batch.sizeInBytes(),
+                                0))
+                        .toList());
         figures.accept("read: CPU, s/GB", cpu / gigabytes / READ_PASSES);
         clients.forEach(WireClient::close);
     }

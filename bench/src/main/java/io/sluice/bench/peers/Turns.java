@@ -24,15 +24,14 @@ public final class Turns {
     public static void main(String[] args) throws Exception {
         var options = new Options(args);
         double scale = Double.parseDouble(options.text("scale", "1"));
-        Workload workload =
-                switch (options.text("what")) {
-                    case "throughput" -> new Throughput(scale);
-                    case "backlog" -> new Backlog(scale);
-                    case "latency" -> new OneRecord(scale);
-                    case "queue" -> new Jobs(scale);
-                    case "transactions" -> new Commits(scale);
-                    default -> throw new IllegalArgumentException("unknown workload " + options.text("what"));
-                };
+        Workload workload = switch (options.text("what")) {
+            case "throughput" -> new Throughput(scale);
+            case "backlog" -> new Backlog(scale);
+            case "latency" -> new OneRecord(scale);
+            case "queue" -> new Jobs(scale);
+            case "transactions" -> new Commits(scale);
+            default -> throw new IllegalArgumentException("unknown workload " + options.text("what"));
+        };
         List<Server> servers =
                 Stream.of(options.text("servers").split(",")).map(Server::parse).toList();
         List<Server> order = new ArrayList<>(servers);

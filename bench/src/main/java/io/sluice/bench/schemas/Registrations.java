@@ -25,9 +25,11 @@ public final class Registrations {
         int from = options.number("from", 0);
         int to = options.number("to", 10_000);
         int firstTimed = Math.max(from, to - TIMED);
-        Parallel.run(THREADS, thread -> IntStream.range(from, firstTimed)
-                .filter(number -> number / VERSIONS % THREADS == thread)
-                .forEach(number -> register(http, number)));
+        Parallel.run(
+                THREADS,
+                thread -> IntStream.range(from, firstTimed)
+                        .filter(number -> number / VERSIONS % THREADS == thread)
+                        .forEach(number -> register(http, number)));
         // The start of the HTTP client must not count.
         http.get("/schemas/types");
         Histogram times = new Histogram();

@@ -150,9 +150,16 @@ public final class SecurityLoad {
                 fetches * perFetch,
                 IN_FLIGHT,
                 partition -> Collections.nCopies(fetches * BATCHES_PER_FETCH, WireClient.produce(partition, batch)));
-        measure(what + " consume", broker, partitions, fetches * perFetch, 1, partition -> IntStream.range(0, fetches)
-                .mapToObj(i -> WireClient.fetch(partition, i * perFetch, BATCHES_PER_FETCH * batch.sizeInBytes(), 0))
-                .toList());
+        measure(
+                what + " consume",
+                broker,
+                partitions,
+                fetches * perFetch,
+                1,
+                partition -> IntStream.range(0, fetches)
+                        .mapToObj(i ->
+                                WireClient.fetch(partition, i * perFetch, BATCHES_PER_FETCH * batch.sizeInBytes(), 0))
+                        .toList());
     }
 
     /** Each partition has its own connection. */
@@ -165,10 +172,14 @@ public final class SecurityLoad {
             Function<TopicPartition, List<Request>> requests) {
         Map<WireClient, List<Request>> work = partitions.stream()
                 .collect(Collectors.toMap(partition -> new WireClient(loops, broker.port(), tls), requests));
-        broker.measure(what, round, recordsEach * partitions.size() * RECORD_BYTES, () -> work.entrySet().stream()
-                .map(each -> each.getKey().run(each.getValue(), inFlight))
-                .toList()
-                .forEach(CompletableFuture::join));
+        broker.measure(
+                what,
+                round,
+                recordsEach * partitions.size() * RECORD_BYTES,
+                () -> work.entrySet().stream()
+                        .map(each -> each.getKey().run(each.getValue(), inFlight))
+                        .toList()
+                        .forEach(CompletableFuture::join));
         work.keySet().forEach(WireClient::close);
     }
 
@@ -224,8 +235,8 @@ public final class SecurityLoad {
         Histogram times = new Histogram();
         try (WireClient client = new WireClient(loops, broker.port(), tls)) {
             client.run(own, 1).join();
-            CompletableFuture<Integer> connections = CompletableFuture.supplyAsync(
-                    () -> pace(connectionsPerMinute * durationMs / 60_000, durationMs, due -> {
+            CompletableFuture<Integer> connections = CompletableFuture.supplyAsync(() ->
+                    pace(connectionsPerMinute * durationMs / 60_000, durationMs, due -> {
                         try (WireClient newcomer = new WireClient(newcomers, broker.port(), tls)) {
                             newcomer.run(theirs, 1).join();
                         }

@@ -56,11 +56,12 @@ enum NexmarkQuery {
             case TABLE_JOIN -> {
                 Map<Long, TreeMap<Long, Person>> versions = site.persons.stream()
                         .collect(groupingBy(Person::id, toMap(Person::time, p -> p, (a, b) -> b, TreeMap::new)));
-                yield site.bids.stream().flatMap(bid -> Stream.ofNullable(
-                                versions.get(bid.bidder()).floorEntry(bid.time()))
-                        .map(Map.Entry::getValue)
-                        .filter(person -> person.region() < 10)
-                        .map(person -> joined(bid.bidder(), bid, "name", person.name())));
+                yield site.bids.stream()
+                        .flatMap(bid -> Stream.ofNullable(
+                                        versions.get(bid.bidder()).floorEntry(bid.time()))
+                                .map(Map.Entry::getValue)
+                                .filter(person -> person.region() < 10)
+                                .map(person -> joined(bid.bidder(), bid, "name", person.name())));
             }
         };
     }

@@ -175,12 +175,11 @@ public final class FanOut {
     }
 
     private List<WebSocket> subscribe(int count, Tally into, WebSocketLoop readBy) throws IOException {
-        SluiceSubscriber.Window window =
-                switch (options.text("window", "js")) {
-                    case "js" -> SluiceSubscriber.Window.JS;
-                    case "java" -> SluiceSubscriber.Window.JAVA;
-                    default -> SluiceSubscriber.Window.NONE;
-                };
+        SluiceSubscriber.Window window = switch (options.text("window", "js")) {
+            case "js" -> SluiceSubscriber.Window.JS;
+            case "java" -> SluiceSubscriber.Window.JAVA;
+            default -> SluiceSubscriber.Window.NONE;
+        };
         List<WebSocket> sockets = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             WebSocket socket = nats

@@ -138,12 +138,11 @@ final class BackupCommand {
     }
 
     private static String progress(JsonNode job) {
-        String doing =
-                switch (job.path("kind").asText()) {
-                    case "create" -> "creating ";
-                    case "verify" -> "verifying ";
-                    default -> "deleting ";
-                };
+        String doing = switch (job.path("kind").asText()) {
+            case "create" -> "creating ";
+            case "verify" -> "verifying ";
+            default -> "deleting ";
+        };
         String figures = ": " + job.path("partitionsDone") + " of " + job.path("partitions") + " partitions, "
                 + bytes(job, "bytes");
         return doing

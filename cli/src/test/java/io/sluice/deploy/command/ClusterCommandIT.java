@@ -59,9 +59,10 @@ class ClusterCommandIT {
             }
 
             // When, then: one partition is lost, and named
-            Awaitility.await("a partition has no leader").atMost(ELECTED_WITHIN).untilAsserted(() -> assertThat(
-                            run("cluster", "status").out())
-                    .contains("without a leader", "node 2 is missing"));
+            Awaitility.await("a partition has no leader")
+                    .atMost(ELECTED_WITHIN)
+                    .untilAsserted(() -> assertThat(run("cluster", "status").out())
+                            .contains("without a leader", "node 2 is missing"));
             Said status = run("cluster", "status");
             assertThat(status.exitCode()).isEqualTo(1);
             assertThat(status.out())
@@ -83,9 +84,10 @@ class ClusterCommandIT {
             // And when nothing is left on it
             assertThat(run("topics", "delete", "spread").exitCode()).isZero();
             awaitCheck("");
-            Awaitility.await("it can be unregistered").atMost(ELECTED_WITHIN).untilAsserted(() -> assertThat(
-                            run("cluster", "unregister", "2"))
-                    .isEqualTo(new Said(0, "node 2 does not belong to the cluster any more\n", "")));
+            Awaitility.await("it can be unregistered")
+                    .atMost(ELECTED_WITHIN)
+                    .untilAsserted(() -> assertThat(run("cluster", "unregister", "2"))
+                            .isEqualTo(new Said(0, "node 2 does not belong to the cluster any more\n", "")));
             assertThat(run("cluster", "status").out())
                     .contains("state       all partitions are served\n")
                     .contains("nodes       1, controller is 1\n");
@@ -99,8 +101,9 @@ class ClusterCommandIT {
         Said expected = obstacles.isEmpty()
                 ? new Said(0, "the cluster can run with 2 nodes and 2 voters\n", "")
                 : new Said(1, "", obstacles);
-        Awaitility.await().untilAsserted(() -> assertThat(run("kubernetes", "check", "--nodes=2", "--voters=2"))
-                .isEqualTo(expected));
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(run("kubernetes", "check", "--nodes=2", "--voters=2"))
+                        .isEqualTo(expected));
     }
 
     /** Node 1 is the only voter: the cluster goes on without node 2. */

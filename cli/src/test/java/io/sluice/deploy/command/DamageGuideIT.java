@@ -122,9 +122,11 @@ class DamageGuideIT {
                 said.add(run(block.group(2).strip().substring("sluice ".length())));
             } else {
                 Cli.Said last = said.get(said.size() - 1);
-                block.group(2).lines().forEach(line -> assertThat(last.out() + last.err())
-                        .containsPattern(
-                                Pattern.quote(line.replaceFirst("^state +", "")).replace("...", "\\E.*\\Q")));
+                block.group(2)
+                        .lines()
+                        .forEach(line -> assertThat(last.out() + last.err())
+                                .containsPattern(Pattern.quote(line.replaceFirst("^state +", ""))
+                                        .replace("...", "\\E.*\\Q")));
             }
         }
         assertThat(said).as("%s", said).extracting(Cli.Said::exitCode).containsExactly(exitCodes);

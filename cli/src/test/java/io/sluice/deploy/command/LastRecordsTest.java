@@ -41,10 +41,11 @@ class LastRecordsTest {
 
     private static String places(LastRecords records) {
         StringBuilder places = new StringBuilder();
-        records.inOrder().forEach(record -> places.append(record.partition())
-                .append('@')
-                .append(record.offset())
-                .append(' '));
+        records.inOrder()
+                .forEach(record -> places.append(record.partition())
+                        .append('@')
+                        .append(record.offset())
+                        .append(' '));
         return places.toString().strip();
     }
 

@@ -215,9 +215,14 @@ class LostNodesGuideIT {
     }
 
     private void awaitVoters(String topic, Integer... voters) {
-        await().untilAsserted(() -> assertThat(nodes()).allSatisfy(node -> assertThat(
-                        node.metadata().topics().get(topic).partitions().get(0).replicas())
-                .containsExactlyInAnyOrder(voters)));
+        await().untilAsserted(() -> assertThat(nodes())
+                .allSatisfy(node -> assertThat(node.metadata()
+                                .topics()
+                                .get(topic)
+                                .partitions()
+                                .get(0)
+                                .replicas())
+                        .containsExactlyInAnyOrder(voters)));
     }
 
     private long lastMetadataOffset(int node) throws IOException {

@@ -71,8 +71,9 @@ class SecurityCommandIT {
     @Test
     void onlyTheOwnerCanReadTheSecrets() throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            assertThat(files).hasSize(8).allSatisfy(file -> assertThat(mode(file))
-                    .isEqualTo("rw-------"));
+            assertThat(files)
+                    .hasSize(8)
+                    .allSatisfy(file -> assertThat(mode(file)).isEqualTo("rw-------"));
         }
         assertThat(List.of(folder, temp.resolve("data"), metadata()))
                 .allSatisfy(one -> assertThat(mode(one)).isEqualTo("rwx------"));
@@ -112,14 +113,15 @@ class SecurityCommandIT {
     void aRunningNodeLoadsTheRenewedCertificate() throws Exception {
         Cli.succeeded(Cli.offline("", "security", "renew", folder.toString(), "--host", "new.example.org"));
 
-        Awaitility.await().untilAsserted(() -> assertThat(broker.node()
-                        .tls("SASL_SSL")
-                        .material()
-                        .chain()
-                        .get(0)
-                        .getSubjectAlternativeNames()
-                        .toString())
-                .contains("new.example.org", "*.example.com", "localhost"));
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(broker.node()
+                                .tls("SASL_SSL")
+                                .material()
+                                .chain()
+                                .get(0)
+                                .getSubjectAlternativeNames()
+                                .toString())
+                        .contains("new.example.org", "*.example.com", "localhost"));
         assertThat(admin("", "security status")).containsPattern("SASL_SSL://.* TLS +on +User:admin");
     }
 

@@ -45,10 +45,12 @@ class SharedRacksIT {
 
     @BeforeAll
     static void start() throws Exception {
-        BROKERS.addAll(ThreeBrokers.start(data, (builder, index) -> builder.config("broker.rack", index < 2 ? "a" : "b")
-                .config("auto.create.topics.enable", "true")
-                .config("num.partitions", "12")
-                .config("default.replication.factor", "2")));
+        BROKERS.addAll(ThreeBrokers.start(
+                data,
+                (builder, index) -> builder.config("broker.rack", index < 2 ? "a" : "b")
+                        .config("auto.create.topics.enable", "true")
+                        .config("num.partitions", "12")
+                        .config("default.replication.factor", "2")));
     }
 
     @AfterAll
@@ -68,12 +70,15 @@ class SharedRacksIT {
 
         // Then
         Cli cli = new Cli(bootstrap);
-        await("the command line counts them").untilAsserted(() -> assertThat(
-                        cli.run("", "cluster", "status").out())
-                .contains("racks       2 partitions with replicas in the same rack although another rack has none"));
-        await("so does its JSON").untilAsserted(() -> assertThat(sharing(
-                        JSON.readTree(cli.run("", "cluster", "status", "--json").out())))
-                .isEqualTo(2));
+        await("the command line counts them")
+                .untilAsserted(
+                        () -> assertThat(cli.run("", "cluster", "status").out())
+                                .contains(
+                                        "racks       2 partitions with replicas in the same rack although another rack has none"));
+        await("so does its JSON")
+                .untilAsserted(() -> assertThat(sharing(JSON.readTree(
+                                cli.run("", "cluster", "status", "--json").out())))
+                        .isEqualTo(2));
         for (SluiceBroker broker : BROKERS) {
             await("so does REST")
                     .untilAsserted(() -> assertThat(sharing(cluster(broker))).isEqualTo(2));
@@ -178,9 +183,11 @@ class SharedRacksIT {
             List<PartitionInfo> partitions = producer.partitionsFor("automatic");
 
             // Then
-            assertThat(partitions).hasSize(12).allSatisfy(partition -> assertThat(partition.replicas())
-                    .extracting(Node::rack)
-                    .containsExactlyInAnyOrder("a", "b"));
+            assertThat(partitions)
+                    .hasSize(12)
+                    .allSatisfy(partition -> assertThat(partition.replicas())
+                            .extracting(Node::rack)
+                            .containsExactlyInAnyOrder("a", "b"));
         }
     }
 }

@@ -161,10 +161,11 @@ public final class Backups {
                 return Optional.empty();
             }
             List<OffsetsBackup.Offset> offsets = new ArrayList<>();
-            new TreeMap<>(fetched.offsets()).forEach((key, committed) -> image.topic(key.topic())
-                    .filter(MetadataBackup::isSaved)
-                    .ifPresent(topic -> offsets.add(new OffsetsBackup.Offset(
-                            topic.id(), key.partition(), committed.offset(), committed.metadata()))));
+            new TreeMap<>(fetched.offsets())
+                    .forEach((key, committed) -> image.topic(key.topic())
+                            .filter(MetadataBackup::isSaved)
+                            .ifPresent(topic -> offsets.add(new OffsetsBackup.Offset(
+                                    topic.id(), key.partition(), committed.offset(), committed.metadata()))));
             if (!offsets.isEmpty()) {
                 groups.add(new OffsetsBackup.Group(id, offsets));
             }

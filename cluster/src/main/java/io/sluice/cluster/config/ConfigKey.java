@@ -151,14 +151,13 @@ public final class ConfigKey {
 
     /** What a value must be, to be read after "must be". */
     public String allowedInWords() {
-        String type =
-                switch (this.type) {
-                    case BOOLEAN -> "true or false";
-                    case INT, SHORT, LONG -> "a whole number";
-                    case DOUBLE -> "a number";
-                    case LIST -> "a comma-separated list";
-                    case CLASS, STRING, PASSWORD -> "a string";
-                };
+        String type = switch (this.type) {
+            case BOOLEAN -> "true or false";
+            case INT, SHORT, LONG -> "a whole number";
+            case DOUBLE -> "a number";
+            case LIST -> "a comma-separated list";
+            case CLASS, STRING, PASSWORD -> "a string";
+        };
         String rule = allowed.inWords();
         if (rule.isEmpty()) {
             return type;

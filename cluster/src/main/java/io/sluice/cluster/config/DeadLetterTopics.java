@@ -58,11 +58,12 @@ public record DeadLetterTopics(BrokerSettings settings, MetadataImage image) {
         TopicInfo topic = image.topic(name).orElse(null);
         if (topic == null) {
             String key = TopicNames.collisionKey(name);
-            return TopicNames.violation(name).or(() -> image.topics().keySet().stream()
-                    .filter(other -> other.length() == name.length()
-                            && TopicNames.collisionKey(other).equals(key))
-                    .findFirst()
-                    .map(other -> "the name collides with that of another topic"));
+            return TopicNames.violation(name)
+                    .or(() -> image.topics().keySet().stream()
+                            .filter(other -> other.length() == name.length()
+                                    && TopicNames.collisionKey(other).equals(key))
+                            .findFirst()
+                            .map(other -> "the name collides with that of another topic"));
         } else if (!Boolean.parseBoolean(topic.configs().getOrDefault(ENABLE, "true"))) {
             return Optional.of("the topic has " + ENABLE + "=false");
         }

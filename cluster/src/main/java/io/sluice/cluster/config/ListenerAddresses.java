@@ -116,8 +116,9 @@ final class ListenerAddresses {
 
     /** Its host is empty if only a port is advertised. */
     Optional<Listener> advertised(String name) {
-        return Optional.ofNullable(advertised.get(name)).or(() -> bound.stream()
-                .filter(listener -> listener.name().equals(name) && listener.isNamed())
-                .findFirst());
+        return Optional.ofNullable(advertised.get(name))
+                .or(() -> bound.stream()
+                        .filter(listener -> listener.name().equals(name) && listener.isNamed())
+                        .findFirst());
     }
 }

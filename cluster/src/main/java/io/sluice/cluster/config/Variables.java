@@ -72,14 +72,13 @@ public final class Variables {
     private void declare(String name, WrittenSettings written) {
         String key = PROVIDERS + "." + name + ".class";
         String type = written.take(key);
-        Provider provider =
-                switch (type.replace("org.apache.kafka.common.config.provider.", "")) {
-                    case "" -> providers.getOrDefault(name, Provider.UNSUPPORTED);
-                    case "EnvVarConfigProvider" -> Provider.ENV;
-                    case "FileConfigProvider" -> Provider.FILE;
-                    case "DirectoryConfigProvider" -> Provider.DIRECTORY;
-                    default -> Provider.UNSUPPORTED;
-                };
+        Provider provider = switch (type.replace("org.apache.kafka.common.config.provider.", "")) {
+            case "" -> providers.getOrDefault(name, Provider.UNSUPPORTED);
+            case "EnvVarConfigProvider" -> Provider.ENV;
+            case "FileConfigProvider" -> Provider.FILE;
+            case "DirectoryConfigProvider" -> Provider.DIRECTORY;
+            default -> Provider.UNSUPPORTED;
+        };
         providers.put(name, provider);
         if (provider == Provider.UNSUPPORTED) {
             warnings.accept(key + ": without effect in Sluice, which loads no classes");

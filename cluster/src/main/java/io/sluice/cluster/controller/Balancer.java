@@ -228,9 +228,12 @@ final class Balancer {
 
     /** Where topics are even, but have their larger shares on the same brokers. */
     private boolean evenAllReplicas() {
-        return evened(total::replicas, Comparator.comparingInt(total::replicas), (from, to) -> IntStream.range(
-                        0, topics.size())
-                .anyMatch(t -> loads.get(t).replicas(from) > loads.get(t).replicas(to) && moveReplica(t, from, to)));
+        return evened(
+                total::replicas,
+                Comparator.comparingInt(total::replicas),
+                (from, to) -> IntStream.range(0, topics.size())
+                        .anyMatch(t ->
+                                loads.get(t).replicas(from) > loads.get(t).replicas(to) && moveReplica(t, from, to)));
     }
 
     /** Leadership goes along where that helps. */
@@ -301,9 +304,12 @@ final class Balancer {
     }
 
     private boolean evenAllLeaders() {
-        return evened(total::leaders, Comparator.comparingInt(total::leaders), (from, to) -> IntStream.range(
-                        0, topics.size())
-                .anyMatch(t -> loads.get(t).leaders(from) > loads.get(t).leaders(to) && leadInstead(t, from, to)));
+        return evened(
+                total::leaders,
+                Comparator.comparingInt(total::leaders),
+                (from, to) -> IntStream.range(0, topics.size())
+                        .anyMatch(t ->
+                                loads.get(t).leaders(from) > loads.get(t).leaders(to) && leadInstead(t, from, to)));
     }
 
     private boolean leadInstead(int t, int from, int to) {

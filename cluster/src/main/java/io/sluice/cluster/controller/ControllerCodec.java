@@ -548,8 +548,9 @@ public final class ControllerCodec {
                 .i64(state.logEnd())
                 .i64(state.highWatermark())
                 .i32List(state.voters())
-                .list(state.followers(), (to, follower) -> to.i32(follower.broker())
-                        .i64(follower.logEnd()));
+                .list(
+                        state.followers(),
+                        (to, follower) -> to.i32(follower.broker()).i64(follower.logEnd()));
     }
 
     private static ControllerRequest.QuorumState quorumState(ByteReader in) {

@@ -68,15 +68,17 @@ final class Groups {
     /** Groups that hold partitions, or will when partitions have moved. */
     static Set<Integer> used(ClusterImage image) {
         Set<Integer> used = new HashSet<>();
-        image.topics().values().forEach(topic -> topic.partitions().forEach(partition -> {
-            used.add(partition.group());
-            if (partition.reassignment() != null) {
-                used.add(find(
-                        image.placementGroups(),
-                        partition.group(),
-                        partition.reassignment().to()));
-            }
-        }));
+        image.topics()
+                .values()
+                .forEach(topic -> topic.partitions().forEach(partition -> {
+                    used.add(partition.group());
+                    if (partition.reassignment() != null) {
+                        used.add(find(
+                                image.placementGroups(),
+                                partition.group(),
+                                partition.reassignment().to()));
+                    }
+                }));
         used.remove(-1);
         return used;
     }

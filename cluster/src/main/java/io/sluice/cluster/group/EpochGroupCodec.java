@@ -64,9 +64,11 @@ final class EpochGroupCodec {
         } else if (request instanceof DescribeEpochGroup describe) {
             out.string(describe.type().name());
         } else if (request instanceof AlterShareOffsets alter) {
-            out.list(List.copyOf(alter.startOffsets().keySet()), (w, key) -> w.string(key.topic())
-                    .i32(key.partition())
-                    .i64(alter.startOffsets().get(key)));
+            out.list(
+                    List.copyOf(alter.startOffsets().keySet()),
+                    (w, key) -> w.string(key.topic())
+                            .i32(key.partition())
+                            .i64(alter.startOffsets().get(key)));
         } else if (request instanceof DeleteShareOffsets delete) {
             out.list(delete.topics(), ByteWriter::string);
         }
@@ -88,8 +90,9 @@ final class EpochGroupCodec {
                     .list(group.members(), EpochGroupCodec::writeMember);
             writePartitions(out, group.initialized());
         } else if (response instanceof ShareOffsetsDeleted deleted) {
-            out.list(List.copyOf(deleted.topics().entrySet()), (w, topic) -> w.string(topic.getKey())
-                    .i16(topic.getValue().code()));
+            out.list(
+                    List.copyOf(deleted.topics().entrySet()),
+                    (w, topic) -> w.string(topic.getKey()).i16(topic.getValue().code()));
         }
     }
 

@@ -127,14 +127,17 @@ final class GroupCodec {
                     .string(sync.instanceId())
                     .string(sync.protocolType())
                     .string(sync.protocolName())
-                    .list(List.copyOf(sync.assignments().entrySet()), (w, one) -> w.string(one.getKey())
-                            .bytes(one.getValue().array()));
+                    .list(
+                            List.copyOf(sync.assignments().entrySet()),
+                            (w, one) ->
+                                    w.string(one.getKey()).bytes(one.getValue().array()));
         } else if (request instanceof Heartbeat heartbeat) {
             out.i32(heartbeat.generation()).string(heartbeat.memberId()).string(heartbeat.instanceId());
         } else if (request instanceof Leave leave) {
-            out.list(leave.members(), (w, one) -> w.string(one.memberId())
-                    .string(one.instanceId())
-                    .string(one.reason()));
+            out.list(
+                    leave.members(),
+                    (w, one) ->
+                            w.string(one.memberId()).string(one.instanceId()).string(one.reason()));
         } else if (request instanceof Commit commit) {
             commit(out, commit);
         } else if (request instanceof TransactionalCommit commit) {
@@ -195,8 +198,9 @@ final class GroupCodec {
                 .i32(join.sessionTimeoutMs())
                 .i32(join.rebalanceTimeoutMs())
                 .string(join.protocolType())
-                .list(join.protocols(), (w, one) -> w.string(one.name())
-                        .bytes(one.metadata().array()))
+                .list(
+                        join.protocols(),
+                        (w, one) -> w.string(one.name()).bytes(one.metadata().array()))
                 .string(join.reason());
     }
 
@@ -335,22 +339,27 @@ final class GroupCodec {
                     .string(joined.leader())
                     .i8(joined.skipAssignment() ? 1 : 0)
                     .string(joined.memberId())
-                    .list(joined.members(), (w, one) -> w.string(one.memberId())
-                            .string(one.instanceId())
-                            .bytes(one.metadata().array()));
+                    .list(
+                            joined.members(),
+                            (w, one) -> w.string(one.memberId())
+                                    .string(one.instanceId())
+                                    .bytes(one.metadata().array()));
         } else if (response instanceof Synced synced) {
             out.string(synced.protocolType())
                     .string(synced.protocolName())
                     .bytes(synced.assignment().array());
         } else if (response instanceof Left left) {
-            out.list(left.members(), (w, one) -> w.string(one.memberId())
-                    .string(one.instanceId())
-                    .i16(one.error().code()));
+            out.list(
+                    left.members(),
+                    (w, one) -> w.string(one.memberId())
+                            .string(one.instanceId())
+                            .i16(one.error().code()));
         } else if (response instanceof Committed committed) {
-            out.list(List.copyOf(committed.partitions().entrySet()), (w, one) -> w.string(
-                            one.getKey().topic())
-                    .i32(one.getKey().partition())
-                    .i16(one.getValue().code()));
+            out.list(
+                    List.copyOf(committed.partitions().entrySet()),
+                    (w, one) -> w.string(one.getKey().topic())
+                            .i32(one.getKey().partition())
+                            .i16(one.getValue().code()));
         } else if (response instanceof FetchedOffsets fetched) {
             out.list(List.copyOf(fetched.offsets().entrySet()), (w, one) -> offset(w, one.getKey(), one.getValue()));
             partitions(out, fetched.unstable());
@@ -380,12 +389,14 @@ final class GroupCodec {
                 .string(described.state())
                 .string(described.protocolType())
                 .string(described.protocolName())
-                .list(described.members(), (w, one) -> w.string(one.memberId())
-                        .string(one.instanceId())
-                        .string(one.clientId())
-                        .string(one.clientHost())
-                        .bytes(one.metadata().array())
-                        .bytes(one.assignment().array()));
+                .list(
+                        described.members(),
+                        (w, one) -> w.string(one.memberId())
+                                .string(one.instanceId())
+                                .string(one.clientId())
+                                .string(one.clientHost())
+                                .bytes(one.metadata().array())
+                                .bytes(one.assignment().array()));
         out.string(described.type().name());
     }
 
@@ -399,44 +410,42 @@ final class GroupCodec {
                     "unexpected response of type " + type + " to a request of type " + type(request));
         }
         ErrorCode error = error(in);
-        GroupResponse response =
-                switch (type) {
-                    case JOIN ->
-                        new Joined(
-                                error,
-                                in.i32(),
-                                in.string(),
-                                in.string(),
-                                in.string(),
-                                in.i8() != 0,
-                                in.string(),
-                                in.list(one -> new JoinedMember(one.string(), one.string(), Bytes.of(one.bytes()))));
-                    case SYNC -> new Synced(error, in.string(), in.string(), Bytes.of(in.bytes()));
-                    case LEAVE ->
-                        new Left(error, in.list(one -> new LeftMember(one.string(), one.string(), error(one))));
-                    case COMMIT, TRANSACTIONAL_COMMIT, DELETE_OFFSETS, ALTER_SHARE_OFFSETS ->
-                        new Committed(error, toMap(in.list(one -> Map.entry(partition(one), error(one)))));
-                    case FETCH_OFFSETS ->
-                        new FetchedOffsets(
-                                error,
-                                toMap(in.list(one -> Map.entry(partition(one), offset(one)))),
-                                new HashSet<>(in.list(GroupCodec::partition)));
-                    case DESCRIBE ->
-                        new Described(
-                                error,
-                                in.string(),
-                                in.string(),
-                                in.string(),
-                                in.string(),
-                                in.list(GroupCodec::describedMember),
-                                GroupType.valueOf(in.string()));
-                    case EPOCH_HEARTBEAT -> EpochGroupCodec.assigned(in, error);
-                    case DESCRIBE_EPOCH_GROUP -> EpochGroupCodec.described(in, error);
-                    case DESCRIBE_STREAMS_GROUP -> StreamsGroupCodec.described(in, error);
-                    case DELETE_SHARE_OFFSETS ->
-                        new ShareOffsetsDeleted(error, toMap(in.list(one -> Map.entry(one.string(), error(one)))));
-                    default -> new Outcome(error);
-                };
+        GroupResponse response = switch (type) {
+            case JOIN ->
+                new Joined(
+                        error,
+                        in.i32(),
+                        in.string(),
+                        in.string(),
+                        in.string(),
+                        in.i8() != 0,
+                        in.string(),
+                        in.list(one -> new JoinedMember(one.string(), one.string(), Bytes.of(one.bytes()))));
+            case SYNC -> new Synced(error, in.string(), in.string(), Bytes.of(in.bytes()));
+            case LEAVE -> new Left(error, in.list(one -> new LeftMember(one.string(), one.string(), error(one))));
+            case COMMIT, TRANSACTIONAL_COMMIT, DELETE_OFFSETS, ALTER_SHARE_OFFSETS ->
+                new Committed(error, toMap(in.list(one -> Map.entry(partition(one), error(one)))));
+            case FETCH_OFFSETS ->
+                new FetchedOffsets(
+                        error,
+                        toMap(in.list(one -> Map.entry(partition(one), offset(one)))),
+                        new HashSet<>(in.list(GroupCodec::partition)));
+            case DESCRIBE ->
+                new Described(
+                        error,
+                        in.string(),
+                        in.string(),
+                        in.string(),
+                        in.string(),
+                        in.list(GroupCodec::describedMember),
+                        GroupType.valueOf(in.string()));
+            case EPOCH_HEARTBEAT -> EpochGroupCodec.assigned(in, error);
+            case DESCRIBE_EPOCH_GROUP -> EpochGroupCodec.described(in, error);
+            case DESCRIBE_STREAMS_GROUP -> StreamsGroupCodec.described(in, error);
+            case DELETE_SHARE_OFFSETS ->
+                new ShareOffsetsDeleted(error, toMap(in.list(one -> Map.entry(one.string(), error(one)))));
+            default -> new Outcome(error);
+        };
         return (R) response;
     }
 

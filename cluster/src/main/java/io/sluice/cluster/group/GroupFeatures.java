@@ -25,12 +25,11 @@ public final class GroupFeatures {
     /** The response {@code UNSUPPORTED_VERSION}, or empty if the request may be served. */
     public static <R extends GroupResponse> Optional<R> refusal(GroupRequest<R> request, MetadataImage image) {
         GroupType type = typeOf(request);
-        ClusterFeature feature =
-                switch (type) {
-                    case SHARE -> ClusterFeature.SHARE;
-                    case STREAMS -> ClusterFeature.STREAMS;
-                    case CLASSIC, CONSUMER -> ClusterFeature.GROUP;
-                };
+        ClusterFeature feature = switch (type) {
+            case SHARE -> ClusterFeature.SHARE;
+            case STREAMS -> ClusterFeature.STREAMS;
+            case CLASSIC, CONSUMER -> ClusterFeature.GROUP;
+        };
         if (type == GroupType.CLASSIC || feature.of(image) > 0) {
             return Optional.empty();
         }

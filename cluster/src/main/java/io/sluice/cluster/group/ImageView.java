@@ -16,10 +16,11 @@ record ImageView(MetadataImage image, GroupConfigs configs, Optional<LogStarts> 
     public static boolean topicsDiffer(MetadataImage before, MetadataImage after) {
         return before.topics() != after.topics()
                 && (before.topics().size() != after.topics().size()
-                        || after.topics().values().stream().anyMatch(topic -> before.topic(topic.id())
-                                .filter(old -> old.partitions().size()
-                                        == topic.partitions().size())
-                                .isEmpty()));
+                        || after.topics().values().stream()
+                                .anyMatch(topic -> before.topic(topic.id())
+                                        .filter(old -> old.partitions().size()
+                                                == topic.partitions().size())
+                                        .isEmpty()));
     }
 
     @Override

@@ -37,9 +37,10 @@ public final class DiscoveredSeeds implements SeedSource {
 
     @Override
     public CompletionStage<List<Address>> find() {
-        return discovery.lookup(lookup, TIMEOUT).thenApply(found -> found.getAddresses().stream()
-                .map(this::address)
-                .toList());
+        return discovery
+                .lookup(lookup, TIMEOUT)
+                .thenApply(found ->
+                        found.getAddresses().stream().map(this::address).toList());
     }
 
     private Address address(ServiceDiscovery.ResolvedTarget target) {

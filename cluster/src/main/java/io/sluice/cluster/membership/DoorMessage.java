@@ -114,12 +114,11 @@ public sealed interface DoorMessage extends ClusterDoor.Command, SluiceSerializa
     private static ClusterDoor.Command read(String manifest, int from, String host, int port, ByteReader in) {
         var outdated = new ClusterDoor.Outdated(from, host, port, manifest.equals("K2"));
         try {
-            DoorMessage message =
-                    switch (manifest) {
-                        case "K1" -> new Knock(from, host, port, readView(in), in.i8() != 0);
-                        case "K2" -> new Opened(from, host, port, readView(in), in.i64());
-                        default -> new Waits(from, host, port, in.i32(), readView(in));
-                    };
+            DoorMessage message = switch (manifest) {
+                case "K1" -> new Knock(from, host, port, readView(in), in.i8() != 0);
+                case "K2" -> new Opened(from, host, port, readView(in), in.i64());
+                default -> new Waits(from, host, port, in.i32(), readView(in));
+            };
             return in.i16() < MetadataLevels.BASELINE ? outdated : message;
         } catch (BufferUnderflowException withoutBaseline) {
             return outdated;

@@ -45,8 +45,9 @@ public record GoneVotes(int from, Set<Process> gone, Optional<ReplicaSet> voters
 
     public static byte[] encode(GoneVotes votes) {
         ByteWriter out = new ByteWriter().i32(votes.from());
-        out.list(List.copyOf(votes.gone()), (each, process) -> each.i32(process.broker())
-                .i64(process.uid()));
+        out.list(
+                List.copyOf(votes.gone()),
+                (each, process) -> each.i32(process.broker()).i64(process.uid()));
         votes.voters()
                 .ifPresent(set -> out.i32(set.version()).i32List(set.voters()).i32(votes.heardVersion()));
         return out.toBytes();

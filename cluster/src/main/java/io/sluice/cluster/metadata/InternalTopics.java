@@ -43,8 +43,9 @@ public record InternalTopics(List<InternalTopic> all, Map<String, InternalTopic>
 
     /** The one of that name, if the cluster uses it, or if an engine owns it. */
     public Optional<InternalTopic> inUse(String name, MetadataImage image) {
-        return named(name).filter(one -> one.isInUse(image)).or(() -> image.topic(name)
-                .flatMap(InternalTopics::ofEngine));
+        return named(name)
+                .filter(one -> one.isInUse(image))
+                .or(() -> image.topic(name).flatMap(InternalTopics::ofEngine));
     }
 
     /** Empty if the topic does not belong to an engine. */

@@ -38,9 +38,10 @@ public record PossibleLoss(UUID topicId, int partition, long serial, int attempt
         long accepted = Long.parseLong(
                 image.brokerConfig(null).getOrDefault(ACCEPTED, "0").strip());
         List<PossibleLoss> all = new ArrayList<>();
-        image.brokerConfigs().forEach((name, fields) -> parse(name, fields)
-                .filter(loss -> loss.serial > accepted)
-                .ifPresent(all::add));
+        image.brokerConfigs()
+                .forEach((name, fields) -> parse(name, fields)
+                        .filter(loss -> loss.serial > accepted)
+                        .ifPresent(all::add));
         all.sort(Comparator.comparingLong(PossibleLoss::serial));
         return all;
     }

@@ -134,12 +134,11 @@ public final class TlsEngines {
         if (!source.cipherSuites().isEmpty() && source.protocols().contains("TLSv1.3") && modern < TLS13_SUITES) {
             throw new SSLException("it can't turn off cipher suites of TLS 1.3, as ssl.cipher.suites demands");
         }
-        ClientAuth clientAuth =
-                switch (source.settings().clientAuth()) {
-                    case NONE -> ClientAuth.NONE;
-                    case REQUESTED -> ClientAuth.OPTIONAL;
-                    case REQUIRED -> ClientAuth.REQUIRE;
-                };
+        ClientAuth clientAuth = switch (source.settings().clientAuth()) {
+            case NONE -> ClientAuth.NONE;
+            case REQUESTED -> ClientAuth.OPTIONAL;
+            case REQUIRED -> ClientAuth.REQUIRE;
+        };
         return new Contexts(
                 build(SslContextBuilder.forServer(material.keyManagers()).clientAuth(clientAuth)),
                 build(SslContextBuilder.forClient()

@@ -33,23 +33,26 @@ final class ClusterMetrics {
                 "disk.reserve",
                 "bytes held back for starting and deleting on a full disk",
                 m -> Math.toIntExact(m.parts.reserve.bytes()));
-        metrics.gauge("disk.free", "bytes that are free for the data folder", m -> m.node.disk()
-                .map(disk -> (double) disk.free())
-                .orElse(Double.NaN));
+        metrics.gauge(
+                "disk.free",
+                "bytes that are free for the data folder",
+                m -> m.node.disk().map(disk -> (double) disk.free()).orElse(Double.NaN));
         metrics.gauge(
                 "disk.full",
                 "1 while this node refuses and stops copying records for lack of space",
                 m -> m.node.hasFullDisk(m.node.id()) ? 1 : 0);
-        metrics.gauge("disk.size", "bytes of the disk of the data folder", m -> m.node.disk()
-                .map(disk -> (double) disk.total())
-                .orElse(Double.NaN));
+        metrics.gauge(
+                "disk.size",
+                "bytes of the disk of the data folder",
+                m -> m.node.disk().map(disk -> (double) disk.total()).orElse(Double.NaN));
         metrics.gauge(
                 "cluster.brokers",
                 "registered brokers",
                 m -> m.parts.images.image().brokers().size());
-        metrics.gauge("cluster.brokers.seen", "brokers that this node can reach, including itself", m -> m.health
-                .brokersSeen()
-                .size());
+        metrics.gauge(
+                "cluster.brokers.seen",
+                "brokers that this node can reach, including itself",
+                m -> m.health.brokersSeen().size());
         metrics.gauge(
                 "cluster.voters.seen", "voters that this node can reach, including itself", m -> m.health.votersSeen());
         metrics.gauge(

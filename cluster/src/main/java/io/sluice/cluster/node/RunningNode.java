@@ -108,7 +108,11 @@ final class RunningNode implements SluiceNode {
         this.tasks = new PeriodicTasks(this, parts, backlogs);
         ClusterMetrics.bind(this, parts);
         // Releasing blocks, and the common pool has a single thread on two cores.
-        parts.system.getWhenTerminated().whenCompleteAsync((_, _) -> release(), Thread.ofPlatform().name("sluice-release").daemon()::start);
+        parts.system
+                .getWhenTerminated()
+                .whenCompleteAsync(
+                        (_, _) -> release(),
+                        Thread.ofPlatform().name("sluice-release").daemon()::start);
         CoordinatedShutdown.get(parts.system)
                 .addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "partitions", this::stopByItself);
     }

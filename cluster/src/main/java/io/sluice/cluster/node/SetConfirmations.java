@@ -79,11 +79,12 @@ final class SetConfirmations implements LocalPartitions.ConfirmListener {
 
     private boolean wasOnReplacedDisk(TopicPartition partition) {
         int number = partition.partition();
-        return beforeReplacement.entrySet().stream().anyMatch(disk -> disk.getValue()
-                .topic(partition.topicId())
-                .filter(topic -> number < topic.partitions().size()
-                        && topic.partitions().get(number).isOn(disk.getKey()))
-                .isPresent());
+        return beforeReplacement.entrySet().stream()
+                .anyMatch(disk -> disk.getValue()
+                        .topic(partition.topicId())
+                        .filter(topic -> number < topic.partitions().size()
+                                && topic.partitions().get(number).isOn(disk.getKey()))
+                        .isPresent());
     }
 
     /** If the image does not have this attempt, the candidate asks again. */

@@ -107,8 +107,10 @@ public final class BrokerLists {
     /** Each rack's brokers at even distances, so that neighbours are in different racks wherever that can be. */
     private static List<Integer> inTurn(Collection<Integer> brokers, Racks racks) {
         Map<String, List<Integer>> byRack = new HashMap<>();
-        brokers.stream().sorted().forEach(broker -> byRack.computeIfAbsent(racks.of(broker), rack -> new ArrayList<>())
-                .add(broker));
+        brokers.stream()
+                .sorted()
+                .forEach(broker -> byRack.computeIfAbsent(racks.of(broker), rack -> new ArrayList<>())
+                        .add(broker));
         Map<Integer, Double> places = new TreeMap<>();
         byRack.values().forEach(rack -> {
             for (int i = 0; i < rack.size(); i++) {

@@ -71,16 +71,19 @@ final class CoordinatorClient {
     CompletableFuture<Map<PartitionKey, CommittedOffset>> stableOffsets(String group) {
         Map<PartitionKey, CommittedOffset> stable = new HashMap<>();
         AtomicReference<Set<PartitionKey>> missing = new AtomicReference<>();
-        return askGroup(group, () -> groups.ask(
-                                new GroupRequest.FetchOffsets(group, missing.get(), true), remainingMs())
-                        .thenApply(fetched -> {
-                            if (fetched.error() != ErrorCode.NONE) {
-                                return fetched.error();
-                            }
-                            stable.putAll(fetched.offsets());
-                            missing.set(fetched.unstable());
-                            return fetched.unstable().isEmpty() ? ErrorCode.NONE : ErrorCode.UNSTABLE_OFFSET_COMMIT;
-                        }))
+        return askGroup(
+                        group,
+                        () -> groups.ask(new GroupRequest.FetchOffsets(group, missing.get(), true), remainingMs())
+                                .thenApply(fetched -> {
+                                    if (fetched.error() != ErrorCode.NONE) {
+                                        return fetched.error();
+                                    }
+                                    stable.putAll(fetched.offsets());
+                                    missing.set(fetched.unstable());
+                                    return fetched.unstable().isEmpty()
+                                            ? ErrorCode.NONE
+                                            : ErrorCode.UNSTABLE_OFFSET_COMMIT;
+                                }))
                 .thenApply(complete -> stable);
     }
 
@@ -125,12 +128,11 @@ final class CoordinatorClient {
 
     private static void check(ErrorCode error, String coordinator) {
         if (error != ErrorCode.NONE) {
-            String detail =
-                    switch (error) {
-                        case POLICY_VIOLATION -> " has reached its memory limit; the log of its node names the setting";
-                        case UNSTABLE_OFFSET_COMMIT -> " is waiting for a transaction to end: retry later";
-                        default -> " answered " + error;
-                    };
+            String detail = switch (error) {
+                case POLICY_VIOLATION -> " has reached its memory limit; the log of its node names the setting";
+                case UNSTABLE_OFFSET_COMMIT -> " is waiting for a transaction to end: retry later";
+                default -> " answered " + error;
+            };
             throw new ProduceException(error, coordinator + detail);
         }
     }

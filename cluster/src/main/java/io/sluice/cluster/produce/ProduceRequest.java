@@ -130,8 +130,9 @@ public final class ProduceRequest {
         }
         int[] partitions = new int[records.size()];
         parts.forEach((partition, part) -> part.places.forEach(place -> partitions[place] = partition));
-        return precondition.refusal(partitions, timeoutMs).thenCompose(refusal -> refusal.map(this::refuse)
-                .orElseGet(() -> write(acks, timeoutMs)));
+        return precondition
+                .refusal(partitions, timeoutMs)
+                .thenCompose(refusal -> refusal.map(this::refuse).orElseGet(() -> write(acks, timeoutMs)));
     }
 
     private CompletionStage<Void> refuse(ProduceException refusal) {

@@ -76,12 +76,11 @@ public final class RecordProducer {
 
     static void require(Access access, String action, Operation operation, Resource resource) {
         if (!access.check(action, operation, resource)) {
-            ErrorCode error =
-                    switch (resource.type()) {
-                        case GROUP -> ErrorCode.GROUP_AUTHORIZATION_FAILED;
-                        case TRANSACTIONAL_ID -> ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
-                        default -> ErrorCode.TOPIC_AUTHORIZATION_FAILED;
-                    };
+            ErrorCode error = switch (resource.type()) {
+                case GROUP -> ErrorCode.GROUP_AUTHORIZATION_FAILED;
+                case TRANSACTIONAL_ID -> ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
+                default -> ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+            };
             throw new ProduceException(error, access.denial(operation, resource));
         }
     }

@@ -41,8 +41,10 @@ final class TransactionWrites {
 
     private void assignRecords(RecordProducer records) {
         Map<String, List<ProducerRecord>> byTopic = new LinkedHashMap<>();
-        transaction.records().forEach(each -> byTopic.computeIfAbsent(each.topic(), topic -> new ArrayList<>())
-                .add(each.record()));
+        transaction
+                .records()
+                .forEach(each -> byTopic.computeIfAbsent(each.topic(), topic -> new ArrayList<>())
+                        .add(each.record()));
         byTopic.forEach((name, ofTopic) -> {
             TopicInfo topic = records.writable(name);
             ofTopic.stream()

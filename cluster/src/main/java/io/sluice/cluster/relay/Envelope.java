@@ -75,8 +75,9 @@ public sealed interface Envelope extends RelayInbox.Command, SluiceSerializable 
     static byte[] encode(Envelope message) {
         if (message instanceof Bundle bundle) {
             return new ByteWriter()
-                    .list(bundle.parts(), (out, part) -> out.string(manifest(part))
-                            .bytes(encode(part)))
+                    .list(
+                            bundle.parts(),
+                            (out, part) -> out.string(manifest(part)).bytes(encode(part)))
                     .toBytes();
         } else if (message instanceof Chunk chunk) {
             return new ByteWriter()

@@ -87,8 +87,9 @@ public final class RelayLink {
     }
 
     private void tell(int broker, Envelope envelope) {
-        peers.address(broker).ifPresent(address -> resolver.resolveActorRef(address + "/system/" + actorName())
-                .tell(envelope));
+        peers.address(broker)
+                .ifPresent(address -> resolver.resolveActorRef(address + "/system/" + actorName())
+                        .tell(envelope));
     }
 
     /** Whether a request or response can be sent. One that is too large is counted and logged. */

@@ -45,8 +45,9 @@ final class RepairCodec {
             return out.i8(READ)
                     .i64(read.from())
                     .i64(read.to())
-                    .list(read.epochs(), (each, epoch) -> each.i32(epoch.leaderEpoch())
-                            .i64(epoch.endOffset()))
+                    .list(
+                            read.epochs(),
+                            (each, epoch) -> each.i32(epoch.leaderEpoch()).i64(epoch.endOffset()))
                     .i64(read.marks().cleanedBefore())
                     .i64(read.marks().purgedBefore())
                     .toBytes();
@@ -84,12 +85,11 @@ final class RepairCodec {
         } else if (answer instanceof RepairAnswer.Lacks lacks) {
             return out.i8(LACKS).i64(lacks.endOffset()).toBytes();
         }
-        byte type =
-                switch ((RepairAnswer.Unknown) answer) {
-                    case AWAY -> AWAY;
-                    case BUSY -> BUSY;
-                    case UNFIT -> UNFIT;
-                };
+        byte type = switch ((RepairAnswer.Unknown) answer) {
+            case AWAY -> AWAY;
+            case BUSY -> BUSY;
+            case UNFIT -> UNFIT;
+        };
         return out.i8(type).toBytes();
     }
 

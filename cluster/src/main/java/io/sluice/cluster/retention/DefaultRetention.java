@@ -62,9 +62,10 @@ public final class DefaultRetention implements Service.Instance {
         this.context = context;
         this.readers = new NeedRelay(context, kinds);
         context.meters()
-                .gauge("retention.held.records", "expired records that readers still need", () -> holdups.stream()
-                        .mapToLong(Holdup::records)
-                        .sum());
+                .gauge(
+                        "retention.held.records",
+                        "expired records that readers still need",
+                        () -> holdups.stream().mapToLong(Holdup::records).sum());
     }
 
     @Override

@@ -118,9 +118,10 @@ final class NeedRelay implements RelayedService<NeedRelay.Request, NeedRelay.Res
     public byte[] encodeResponse(Request request, Response response) {
         return new ByteWriter()
                 .string(response.problem())
-                .list(response.needs(), (out, need) -> write(out, need.partition())
-                        .i64(need.offset())
-                        .string(need.reader()))
+                .list(
+                        response.needs(),
+                        (out, need) ->
+                                write(out, need.partition()).i64(need.offset()).string(need.reader()))
                 .toBytes();
     }
 

@@ -71,8 +71,10 @@ public final class ScrubService implements Service.Instance {
         partitions.onRepair(history::add);
         // A node that stops by itself does not drain its services.
         CoordinatedShutdown.get(context.system())
-                .addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "scrubber", () -> drain().thenApply(
-                                saved -> Done.getInstance()));
+                .addTask(
+                        CoordinatedShutdown.PhaseBeforeServiceUnbind(),
+                        "scrubber",
+                        () -> drain().thenApply(saved -> Done.getInstance()));
     }
 
     private static void startThread(Runnable task) {
@@ -84,8 +86,10 @@ public final class ScrubService implements Service.Instance {
     @Override
     public void started(Service.Scheduler scheduler) {
         meters.counter("scrub.read.bytes", "bytes that the scrubber has checked", scrubber.readBytes);
-        meters.gauge("scrub.age.seconds", "time since the last complete check", () -> scrubber.progress()
-                .ageSeconds());
+        meters.gauge(
+                "scrub.age.seconds",
+                "time since the last complete check",
+                () -> scrubber.progress().ageSeconds());
         meters.gauge(
                 "scrub.overdue",
                 "1 if no check was completed for two intervals",

@@ -65,8 +65,9 @@ final class CredentialChecks implements AutoCloseable {
 
     /** Empty if the listener has no JWKS. Listeners with equal settings share their keys. */
     Optional<TokenValidator> tokens(String listener) {
-        return tokens.computeIfAbsent(listener, name -> settings.tokens(name)
-                .map(found -> validators.computeIfAbsent(found, this::startValidator)));
+        return tokens.computeIfAbsent(
+                listener,
+                name -> settings.tokens(name).map(found -> validators.computeIfAbsent(found, this::startValidator)));
     }
 
     /** Moves the steps of an exchange to the login threads. Each step must be complete when it returns. */

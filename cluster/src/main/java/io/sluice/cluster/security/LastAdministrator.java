@@ -22,8 +22,9 @@ public final class LastAdministrator {
         boolean deletesSelf = session.identity().stored()
                 && !ofSelf.isEmpty()
                 && ofSelf.stream().allMatch(change -> change.credential() == null)
-                && users.credentials(own).stream().allMatch(credential -> ofSelf.stream()
-                        .anyMatch(change -> change.mechanism() == credential.mechanism()));
+                && users.credentials(own).stream()
+                        .allMatch(credential ->
+                                ofSelf.stream().anyMatch(change -> change.mechanism() == credential.mechanism()));
         return deletesSelf
                 && users.names().stream()
                         .filter(name -> changes.stream()

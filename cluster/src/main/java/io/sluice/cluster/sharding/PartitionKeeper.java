@@ -193,8 +193,9 @@ public final class PartitionKeeper implements MetadataPublisher.ChangeListener {
     public synchronized void placeMissing(ClusterImage image) {
         if (incomplete) {
             incomplete = false;
-            image.topics().values().forEach(topic -> topic.partitions()
-                    .forEach(partition -> place(image, topic, partition)));
+            image.topics()
+                    .values()
+                    .forEach(topic -> topic.partitions().forEach(partition -> place(image, topic, partition)));
         }
     }
 

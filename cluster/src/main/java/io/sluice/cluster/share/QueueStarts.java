@@ -96,8 +96,10 @@ final class QueueStarts implements MetadataPublisher.ChangeListener {
 
     private Map<ReplicaKey, Long> ends(MetadataImage image) {
         Map<ReplicaKey, Long> ends = new HashMap<>();
-        image.topics().values().forEach(topic -> topic.partitions()
-                .forEach(partition -> ends.put(new ReplicaKey(topic.id(), partition.partition()), NO_REPLICA)));
+        image.topics()
+                .values()
+                .forEach(topic -> topic.partitions()
+                        .forEach(partition -> ends.put(new ReplicaKey(topic.id(), partition.partition()), NO_REPLICA)));
         context.partitions()
                 .forEachReplica((handle, actor) -> ends.replace(
                         new ReplicaKey(

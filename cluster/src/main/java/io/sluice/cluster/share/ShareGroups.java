@@ -221,8 +221,9 @@ public final class ShareGroups implements Service.Instance, ShareStates, QueueSe
     }
 
     private void missed(ShareKey key, long records) {
-        node.metadata().topic(key.topicId()).ifPresent(topic -> node.service(MissedRecords.class)
-                .add("queue", key.group(), topic.name(), records));
+        node.metadata()
+                .topic(key.topicId())
+                .ifPresent(topic -> node.service(MissedRecords.class).add("queue", key.group(), topic.name(), records));
     }
 
     private DeadLetters.Sender deadLetters() {

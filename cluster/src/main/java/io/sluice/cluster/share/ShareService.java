@@ -79,10 +79,12 @@ record ShareService(SharePartitions partitions) implements RelayedService<ShareR
         } else if (request instanceof ShareRequest.Acknowledge acknowledge) {
             return ShareFields.request(ACKNOWLEDGE, key)
                     .uuid(acknowledge.owner())
-                    .list(acknowledge.acknowledgements(), (out, each) -> out.i64(each.first())
-                            .i64(each.last())
-                            .i8(each.type().code())
-                            .i64(each.delayMs()))
+                    .list(
+                            acknowledge.acknowledgements(),
+                            (out, each) -> out.i64(each.first())
+                                    .i64(each.last())
+                                    .i8(each.type().code())
+                                    .i64(each.delayMs()))
                     .toBytes();
         } else if (request instanceof ShareRequest.Release release) {
             return ShareFields.request(RELEASE, key)

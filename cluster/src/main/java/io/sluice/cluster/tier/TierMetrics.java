@@ -33,15 +33,24 @@ public final class TierMetrics {
     public void register() {
         Meters meters = node.meters();
         CheckedStore store = tier.checkedStore();
-        meters.gauge("tier.local.bytes", "bytes of tiered topics on this node's disk", () -> replicas()
-                .mapToLong(replica -> replica.view().sizeBytes())
-                .sum());
-        meters.gauge("tier.tiered.bytes", "bytes in the store, of the partitions led here", () -> leaders()
-                .mapToLong(leader -> leader.view().tier().bytes())
-                .sum());
-        meters.gauge("tier.pending.bytes", "bytes not yet in the store, of the partitions led here", () -> leaders()
-                .mapToLong(leader -> leader.view().pendingBytes())
-                .sum());
+        meters.gauge(
+                "tier.local.bytes",
+                "bytes of tiered topics on this node's disk",
+                () -> replicas()
+                        .mapToLong(replica -> replica.view().sizeBytes())
+                        .sum());
+        meters.gauge(
+                "tier.tiered.bytes",
+                "bytes in the store, of the partitions led here",
+                () -> leaders()
+                        .mapToLong(leader -> leader.view().tier().bytes())
+                        .sum());
+        meters.gauge(
+                "tier.pending.bytes",
+                "bytes not yet in the store, of the partitions led here",
+                () -> leaders()
+                        .mapToLong(leader -> leader.view().pendingBytes())
+                        .sum());
         meters.gauge(
                 "tier.pending.age.seconds",
                 "age of the oldest record that is not yet in the store",

@@ -60,8 +60,10 @@ public final class TlsSource {
                 .description("changes of a key store or trust store that could not be used")
                 .tag("listener", settings.name())
                 .register(meters);
-        Gauge.builder("sluice.tls.certificate.expiry", () -> Duration.between(clock.instant(), material.notAfter())
-                        .toSeconds())
+        Gauge.builder(
+                        "sluice.tls.certificate.expiry",
+                        () -> Duration.between(clock.instant(), material.notAfter())
+                                .toSeconds())
                 .baseUnit("seconds")
                 .description("time until the certificate of a listener expires")
                 .tag("listener", settings.name())

@@ -64,8 +64,8 @@ public final class BatchingEnroller implements Enroller {
                 waiters.stream().map(Waiter::partition).toList(),
                 enrolment.mode() == Enrolment.Mode.VERIFY);
         CompletionStage<Added> response = coordinators.ask(request, (int) Enrolments.WAIT_MAX_MS);
-        response.thenAccept(
-                added -> waiters.forEach(waiter -> waiter.reply().accept(verdict(added, waiter.partition()))));
+        response.thenAccept(added ->
+                waiters.forEach(waiter -> waiter.reply().accept(verdict(added, waiter.partition()))));
     }
 
     private static Verdict verdict(Added added, TopicPartition partition) {

@@ -30,9 +30,10 @@ class ConfigCatalogTest {
     @Test
     void whatAKeyFallsBackToExistsAndHasTheSameMeaningInItsUnit() {
         assertThat(keys())
-                .allSatisfy(key -> assertThat(key.fallbacks()).as(key.name()).allSatisfy(fallback -> assertThat(
-                                ConfigCatalog.BROKER.find(fallback.key()))
-                        .isPresent()));
+                .allSatisfy(key -> assertThat(key.fallbacks())
+                        .as(key.name())
+                        .allSatisfy(fallback -> assertThat(ConfigCatalog.BROKER.find(fallback.key()))
+                                .isPresent()));
     }
 
     @Test

@@ -258,9 +258,10 @@ class KafkaConfigurationTest {
     void aBackupKeyIsTheSameHoweverItWasSaved(String saved) throws IOException {
         Path file = Files.writeString(folder.resolve("key"), saved);
 
-        assertThat(List.of(saved, "${file:" + file + "}")).allSatisfy(value -> assertThat(
-                        BrokerSettings.parse(Map.of("sluice.backup.key", value)).backupKey())
-                .contains("0123456789abcdef"));
+        assertThat(List.of(saved, "${file:" + file + "}"))
+                .allSatisfy(value -> assertThat(BrokerSettings.parse(Map.of("sluice.backup.key", value))
+                                .backupKey())
+                        .contains("0123456789abcdef"));
     }
 
     private BrokerSettings withJaasFile(String content) throws IOException {

@@ -377,8 +377,9 @@ class ControllerCoreTest {
         assertThat(result.error()).isEqualTo(ErrorCode.NONE);
         List<MetadataImage.PartitionInfo> partitions =
                 image.topic("orders").orElseThrow().partitions();
-        assertThat(partitions).allSatisfy(partition -> assertThat(partition.replicas())
-                .isEqualTo(image.placementGroups().get(partition.group())));
+        assertThat(partitions)
+                .allSatisfy(partition -> assertThat(partition.replicas())
+                        .isEqualTo(image.placementGroups().get(partition.group())));
         for (int broker = 1; broker <= 3; broker++) {
             int leader = broker;
             assertThat(partitions)
@@ -422,9 +423,10 @@ class ControllerCoreTest {
         assertThat(image.topic("a").orElseThrow().partitions())
                 .extracting(MetadataImage.PartitionInfo::replicas)
                 .containsExactly(List.of(2, 3, 1), List.of(2, 1, 3));
-        assertThat(image.topic("a").orElseThrow().partitions()).allSatisfy(partition -> assertThat(
-                        image.placementGroups().get(partition.group()).get(0))
-                .isEqualTo(2));
+        assertThat(image.topic("a").orElseThrow().partitions())
+                .allSatisfy(partition -> assertThat(
+                                image.placementGroups().get(partition.group()).get(0))
+                        .isEqualTo(2));
     }
 
     @Test

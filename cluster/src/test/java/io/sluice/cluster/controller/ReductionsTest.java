@@ -79,9 +79,11 @@ class ReductionsTest {
                 .toList();
         image = image.with(List.of(new MetadataRecord.TopicCreated(users, "users", false, partitions, Map.of())), 5);
         List<StandingReport> reports = new ArrayList<>();
-        image.topics().values().forEach(topic -> topic.partitions()
-                .forEach(partition -> reports.add(
-                        new StandingReport(topic.id(), partition.partition(), 0, true, List.of(2), List.of(1)))));
+        image.topics()
+                .values()
+                .forEach(topic -> topic.partitions()
+                        .forEach(partition -> reports.add(new StandingReport(
+                                topic.id(), partition.partition(), 0, true, List.of(2), List.of(1)))));
 
         // When
         Decision<ErrorCode> decision = Reductions.decide(image, new ReduceSets(reports));

@@ -96,8 +96,9 @@ class ReplicaPlanTest {
 
         var changes = plan.changes("t", List.of(List.of(1, 2, 3, 4), List.of(2), List.of(4)), 1);
 
-        assertThat(changes).hasSize(3).allSatisfy(change -> assertThat(change.replicas())
-                .containsOnly(3, 4));
+        assertThat(changes)
+                .hasSize(3)
+                .allSatisfy(change -> assertThat(change.replicas()).containsOnly(3, 4));
     }
 
     @Test

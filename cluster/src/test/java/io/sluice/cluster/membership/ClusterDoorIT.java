@@ -225,8 +225,10 @@ class ClusterDoorIT {
         enter(again, 3, seeds, VOTERS, ID).get(SECONDS, TimeUnit.SECONDS);
 
         // Then
-        Awaitility.await().atMost(Duration.ofSeconds(SECONDS)).untilAsserted(() -> List.of(one, two, again)
-                .forEach(system -> assertThat(members(system)).isEqualTo(3)));
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(SECONDS))
+                .untilAsserted(() -> List.of(one, two, again)
+                        .forEach(system -> assertThat(members(system)).isEqualTo(3)));
     }
 
     @Test

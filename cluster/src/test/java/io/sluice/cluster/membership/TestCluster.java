@@ -76,10 +76,13 @@ public final class TestCluster implements AutoCloseable {
 
     /** Waits until all that run see so many up. */
     public void awaitMembers(int count) {
-        Awaitility.await().atMost(WITHIN).until(() -> systems.stream()
-                .filter(system ->
-                        !system.getWhenTerminated().toCompletableFuture().isDone())
-                .allMatch(system -> up(system) == count));
+        Awaitility.await()
+                .atMost(WITHIN)
+                .until(() -> systems.stream()
+                        .filter(system -> !system.getWhenTerminated()
+                                .toCompletableFuture()
+                                .isDone())
+                        .allMatch(system -> up(system) == count));
     }
 
     private static long up(ActorSystem<?> system) {

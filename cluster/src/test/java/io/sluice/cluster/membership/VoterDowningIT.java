@@ -148,8 +148,10 @@ class VoterDowningIT {
         giveUp(2, 3);
 
         // Then: one vote against each is no majority
-        Awaitility.await().during(Duration.ofSeconds(2)).atMost(WITHIN).untilAsserted(() -> assertThat(brokers(1))
-                .containsExactly(1, 2, 3));
+        Awaitility.await()
+                .during(Duration.ofSeconds(2))
+                .atMost(WITHIN)
+                .untilAsserted(() -> assertThat(brokers(1)).containsExactly(1, 2, 3));
         assertRuns(2);
         assertRuns(3);
     }
@@ -164,8 +166,9 @@ class VoterDowningIT {
         cluster.system(2).terminate();
 
         // Then: it downs itself, which without the coordinated shutdown ends its membership only
-        Awaitility.await().atMost(WITHIN).until(() -> Cluster.get(cluster.system(3))
-                .isTerminated());
+        Awaitility.await()
+                .atMost(WITHIN)
+                .until(() -> Cluster.get(cluster.system(3)).isTerminated());
     }
 
     @Test
@@ -220,8 +223,9 @@ class VoterDowningIT {
     }
 
     private void awaitBrokers(int seenBy, Integer... expected) {
-        Awaitility.await().atMost(WITHIN).untilAsserted(() -> assertThat(brokers(seenBy))
-                .containsExactly(expected));
+        Awaitility.await()
+                .atMost(WITHIN)
+                .untilAsserted(() -> assertThat(brokers(seenBy)).containsExactly(expected));
     }
 
     private List<Integer> brokers(int seenBy) {
@@ -234,10 +238,12 @@ class VoterDowningIT {
     }
 
     private void awaitStopped(int broker) {
-        Awaitility.await().atMost(WITHIN).until(() -> cluster.system(broker)
-                .getWhenTerminated()
-                .toCompletableFuture()
-                .isDone());
+        Awaitility.await()
+                .atMost(WITHIN)
+                .until(() -> cluster.system(broker)
+                        .getWhenTerminated()
+                        .toCompletableFuture()
+                        .isDone());
     }
 
     private void assertRuns(int broker) {

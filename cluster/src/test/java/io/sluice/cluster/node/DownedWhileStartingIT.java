@@ -85,8 +85,9 @@ class DownedWhileStartingIT {
         assertThat(failure)
                 .isInstanceOf(CompletionException.class)
                 .cause()
-                .isInstanceOfSatisfying(StartupException.class, reason -> assertThat(reason.isPassing())
-                        .isTrue())
+                .isInstanceOfSatisfying(
+                        StartupException.class,
+                        reason -> assertThat(reason.isPassing()).isTrue())
                 .hasMessageStartingWith("this node was declared dead while it was starting");
         assertThat(dead.whenStopped().toCompletableFuture()).isDone();
     }

@@ -88,8 +88,10 @@ class MissingReplicasTest {
 
         // Then
         assertThat(requests).hasSize(1);
-        assertThat(requests.get(0)).hasSize(600).doesNotHaveDuplicates().allMatch(report -> report.missing()
-                .equals(List.of(2)));
+        assertThat(requests.get(0))
+                .hasSize(600)
+                .doesNotHaveDuplicates()
+                .allMatch(report -> report.missing().equals(List.of(2)));
     }
 
     @Test

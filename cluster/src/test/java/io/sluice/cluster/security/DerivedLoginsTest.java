@@ -57,12 +57,11 @@ class DerivedLoginsTest {
     }
 
     private Access access(String who) {
-        Identity identity =
-                switch (who) {
-                    case "engine" -> logins.ofEngine(CONNECT).identity();
-                    case "connector" -> logins.ofConnector(ANN, "a").identity();
-                    default -> Identity.of(Principal.user(who));
-                };
+        Identity identity = switch (who) {
+            case "engine" -> logins.ofEngine(CONNECT).identity();
+            case "connector" -> logins.ofConnector(ANN, "a").identity();
+            default -> Identity.of(Principal.user(who));
+        };
         return node.security.access(new Session(identity, PEER.address(), PEER.listener()));
     }
 

@@ -145,8 +145,9 @@ class PartitionKeeperTest {
         // Then
         assertThat(told(TOPIC, 0))
                 .singleElement()
-                .isInstanceOfSatisfying(PartitionCommand.Delete.class, delete -> assertThat(delete.topicGone())
-                        .isTrue());
+                .isInstanceOfSatisfying(
+                        PartitionCommand.Delete.class,
+                        delete -> assertThat(delete.topicGone()).isTrue());
         assertThat(forgotten).containsExactly(TOPIC);
         assertThat(told(OTHER, 0)).isEmpty();
     }
@@ -226,8 +227,9 @@ class PartitionKeeperTest {
         // Then
         assertThat(told(TOPIC, 0))
                 .singleElement()
-                .isInstanceOfSatisfying(PartitionCommand.Delete.class, delete -> assertThat(delete.topicGone())
-                        .isFalse());
+                .isInstanceOfSatisfying(
+                        PartitionCommand.Delete.class,
+                        delete -> assertThat(delete.topicGone()).isFalse());
     }
 
     @Test

@@ -52,10 +52,11 @@ class ConsoleFilesTest {
                 .filter(name -> name.endsWith(".js"))
                 .toList();
 
-        assertThat(scripts).allSatisfy(name -> assertThat(found(IMPORT, read(name)))
-                .as(name)
-                .allMatch(path -> path.equals("../sluice.js")
-                        || (path.startsWith("./") && scripts.contains(path.substring("./".length())))));
+        assertThat(scripts)
+                .allSatisfy(name -> assertThat(found(IMPORT, read(name)))
+                        .as(name)
+                        .allMatch(path -> path.equals("../sluice.js")
+                                || (path.startsWith("./") && scripts.contains(path.substring("./".length())))));
     }
 
     @Test

@@ -168,10 +168,12 @@ final class Release {
                     service.getMetadata().getName().replace("-external", ""));
             assertThat(labels).containsAllEntriesOf(selector);
         }
-        all(PodDisruptionBudget.class).forEach(budget -> assertThat(labels)
-                .containsAllEntriesOf(budget.getSpec().getSelector().getMatchLabels()));
-        all(NetworkPolicy.class).forEach(policy -> assertThat(labels)
-                .containsAllEntriesOf(policy.getSpec().getPodSelector().getMatchLabels()));
+        all(PodDisruptionBudget.class)
+                .forEach(budget -> assertThat(labels)
+                        .containsAllEntriesOf(budget.getSpec().getSelector().getMatchLabels()));
+        all(NetworkPolicy.class)
+                .forEach(policy -> assertThat(labels)
+                        .containsAllEntriesOf(policy.getSpec().getPodSelector().getMatchLabels()));
     }
 
     private void ports() {

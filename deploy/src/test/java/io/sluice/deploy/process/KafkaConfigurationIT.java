@@ -167,8 +167,10 @@ class KafkaConfigurationIT {
                 .results()
                 .toList();
 
-        assertThat(nodes).hasSize(3).allSatisfy(node -> assertThat(node.group(3))
-                .contains("HOST://" + node.group(1), "HOST://0.0.0.0:" + node.group(2)));
+        assertThat(nodes)
+                .hasSize(3)
+                .allSatisfy(node -> assertThat(node.group(3))
+                        .contains("HOST://" + node.group(1), "HOST://0.0.0.0:" + node.group(2)));
         assertThat(checked(nodes.get(0).group(3).replace("/var/lib/sluice/", "")))
                 .singleElement()
                 .asString()

@@ -40,10 +40,12 @@ class ListenerFailureIT {
     @ParameterizedTest
     @CsvSource({"1, the HTTP listener", "2, the listener of sluice.sql.listen"})
     void aDeadHttpListenerStopsTheNode(int actor, String listener) throws Throwable {
-        assertStops(listener, broker -> broker.actorSystem()
-                .classicSystem()
-                .actorSelection("/system/IO-TCP/selectors/*/" + actor)
-                .tell(PoisonPill.getInstance(), ActorRef.noSender()));
+        assertStops(
+                listener,
+                broker -> broker.actorSystem()
+                        .classicSystem()
+                        .actorSelection("/system/IO-TCP/selectors/*/" + actor)
+                        .tell(PoisonPill.getInstance(), ActorRef.noSender()));
     }
 
     @Test

@@ -347,8 +347,7 @@ class LiveSqlIT {
                         .body());
         Files.writeString(folder.resolve("test.mjs"), text);
         Path output = folder.resolve("output");
-        Process script = new ProcessBuilder(
-                        "node", "--no-warnings", "test.mjs", node.http())
+        Process script = new ProcessBuilder("node", "--no-warnings", "test.mjs", node.http())
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())

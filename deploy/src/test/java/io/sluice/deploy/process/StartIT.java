@@ -72,9 +72,10 @@ class StartIT {
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try {
-            Awaitility.await("ready line").untilAsserted(() -> assertThat(Files.readString(typed))
-                    .containsPattern("ready: kafka=127\\.0\\.0\\.1:\\d+ http=https://127\\.0\\.0\\.1:\\d+ data="
-                            + Pattern.quote(folder.toRealPath() + "/data") + "\\R"));
+            Awaitility.await("ready line")
+                    .untilAsserted(() -> assertThat(Files.readString(typed))
+                            .containsPattern("ready: kafka=127\\.0\\.0\\.1:\\d+ http=https://127\\.0\\.0\\.1:\\d+ data="
+                                    + Pattern.quote(folder.toRealPath() + "/data") + "\\R"));
         } finally {
             terminal.descendants().forEach(ProcessHandle::destroy);
             terminal.waitFor();

@@ -111,10 +111,12 @@ class S3StoreIT extends StoreContract {
                 () -> wrong.replace("a/key", bytes("text"), null),
                 () -> wrong.copy("a/key", "a/copy"),
                 () -> wrong.delete("a/key"));
-        inParallel(calls.size(), number -> assertThatThrownBy(calls.get(number))
-                .isExactlyInstanceOf(IOException.class)
-                .hasMessageContainingAll(named)
-                .hasMessageNotContainingAny("\n", SeaweedFs.ACCESS_KEY, SeaweedFs.SECRET_KEY)
-                .hasNoCause());
+        inParallel(
+                calls.size(),
+                number -> assertThatThrownBy(calls.get(number))
+                        .isExactlyInstanceOf(IOException.class)
+                        .hasMessageContainingAll(named)
+                        .hasMessageNotContainingAny("\n", SeaweedFs.ACCESS_KEY, SeaweedFs.SECRET_KEY)
+                        .hasNoCause());
     }
 }

@@ -84,10 +84,11 @@ public final class Proxies {
         List<String> hops = values(request, "x-forwarded-for");
         for (int hop = hops.size() - 1; hop >= 0 && contains(client); hop--) {
             String text = hops.get(hop);
-            client = address(WITH_PORT.matcher(text).replaceFirst("$1$2")).orElseThrow(() -> Problem.of(
-                            ProblemKind.BAD_REQUEST,
-                            "X-Forwarded-For must list IP addresses, not " + Problem.quoted(text) + ".")
-                    .asException());
+            client = address(WITH_PORT.matcher(text).replaceFirst("$1$2"))
+                    .orElseThrow(() -> Problem.of(
+                                    ProblemKind.BAD_REQUEST,
+                                    "X-Forwarded-For must list IP addresses, not " + Problem.quoted(text) + ".")
+                            .asException());
         }
         return client;
     }

@@ -60,9 +60,12 @@ final class BackupRoutes implements Routes {
                         alter,
                         exchange -> start(exchange, "delete", exchange.path(NAME), backups()::delete)),
                 // DESCRIBE is not enough, because the errors of a job name topics and the store.
-                Endpoint.of(HttpMethods.GET, PATH + "/jobs/{id}", alter, exchange -> withProblems(
-                                backups().job(exchange.path("id")))
-                        .thenApply(job -> Answers.json(json(job)))));
+                Endpoint.of(
+                        HttpMethods.GET,
+                        PATH + "/jobs/{id}",
+                        alter,
+                        exchange -> withProblems(backups().job(exchange.path("id")))
+                                .thenApply(job -> Answers.json(json(job)))));
     }
 
     private BackupService backups() {

@@ -182,10 +182,13 @@ final class NodeDetails {
         entries.forEach(entry -> set.addAll(settings(entry).keySet()));
         for (Map<String, Object> entry : entries) {
             if (entry.containsKey(SETTINGS)) {
-                set.forEach(name -> settings(entry).computeIfAbsent(name, missing -> ConfigCatalog.BROKER
-                        .find(missing)
-                        .map(ConfigKey::defaultValue)
-                        .orElse("")));
+                set.forEach(name -> settings(entry)
+                        .computeIfAbsent(
+                                name,
+                                missing -> ConfigCatalog.BROKER
+                                        .find(missing)
+                                        .map(ConfigKey::defaultValue)
+                                        .orElse("")));
             }
         }
     }

@@ -130,8 +130,9 @@ public final class ForwardProofs {
                 .bytes(claims)
                 .string(request.method().value())
                 .list(path, ByteWriter::string)
-                .list(request.getUri().query().toList(), (out, parameter) -> out.string(parameter.first())
-                        .string(parameter.second()))
+                .list(
+                        request.getUri().query().toList(),
+                        (out, parameter) -> out.string(parameter.first()).string(parameter.second()))
                 .toBytes();
     }
 

@@ -225,15 +225,16 @@ public final class OtherNodes {
 
     /** Like {@link #get}, for an answer that grows with the cluster. The caller parses it on a thread of its own. */
     CompletionStage<byte[]> report(int broker, String path) {
-        return send(broker, null, HttpRequest.GET(path)).thenCompose(response -> response.entity()
-                .withSizeLimit(REPORT_BYTES_MAX)
-                .toStrict(STRICT_TIMEOUT.toMillis(), REPORT_BYTES_MAX, materializer)
-                .thenApply(entity -> {
-                    if (response.status().isFailure()) {
-                        throw unreachable(broker, "it has answered " + response.status());
-                    }
-                    return entity.getData().toArray();
-                }));
+        return send(broker, null, HttpRequest.GET(path))
+                .thenCompose(response -> response.entity()
+                        .withSizeLimit(REPORT_BYTES_MAX)
+                        .toStrict(STRICT_TIMEOUT.toMillis(), REPORT_BYTES_MAX, materializer)
+                        .thenApply(entity -> {
+                            if (response.status().isFailure()) {
+                                throw unreachable(broker, "it has answered " + response.status());
+                            }
+                            return entity.getData().toArray();
+                        }));
     }
 
     private CompletionStage<JsonNode> read(int broker, HttpResponse response) {

@@ -47,8 +47,9 @@ public record Reports(Node node, OtherNodes others, Executor blocking) {
         Map<Integer, CompletableFuture<T>> asked = new TreeMap<>();
         for (int broker : node.liveBrokers()) {
             if (broker != node.id()) {
-                asked.put(broker, orNull(() -> others.report(broker, path)
-                        .thenApplyAsync(json -> parse(json, type), blocking)));
+                asked.put(
+                        broker,
+                        orNull(() -> others.report(broker, path).thenApplyAsync(json -> parse(json, type), blocking)));
             }
         }
         asked.put(node.id(), orNull(own));

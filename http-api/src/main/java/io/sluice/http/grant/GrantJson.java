@@ -163,8 +163,10 @@ final class GrantJson {
             }
             request.withObjectProperty("parameters").set(name, value.json());
         });
-        query.get("settings").members().forEach((name, value) -> request.withObjectProperty("settings")
-                .put(name, value.scalar().toString()));
+        query.get("settings")
+                .members()
+                .forEach((name, value) -> request.withObjectProperty("settings")
+                        .put(name, value.scalar().toString()));
         return new Grant.Query(request);
     }
 

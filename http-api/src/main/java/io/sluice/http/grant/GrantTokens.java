@@ -54,8 +54,9 @@ public final class GrantTokens {
         if (!isGrant(text)) {
             return Optional.empty();
         }
-        return SignedText.read(text.substring(PREFIX.length()), (data, signature) -> node.security()
-                        .verify(purpose(), data, signature))
+        return SignedText.read(
+                        text.substring(PREFIX.length()),
+                        (data, signature) -> node.security().verify(purpose(), data, signature))
                 .map(ByteReader::new)
                 .map(in -> new Claims(GrantJson.grant(GrantJson.parse(in.bytes())), in.i64(), issuer(in)));
     }

@@ -97,9 +97,10 @@ public final class GrantedWrites {
 
     /** Empty for a client without a grant. */
     private static Optional<Grant.Write> entry(Caller caller, String topic) {
-        return caller.grant().map(grant -> grant.write(topic)
-                .orElseThrow(() -> caller.forbidden(
-                        "The grant does not allow WRITE on the topic " + Problem.quoted(topic) + ".")));
+        return caller.grant()
+                .map(grant -> grant.write(topic)
+                        .orElseThrow(() -> caller.forbidden(
+                                "The grant does not allow WRITE on the topic " + Problem.quoted(topic) + ".")));
     }
 
     private static boolean startsWith(byte[] key, byte[] prefix) {

@@ -66,9 +66,12 @@ final class SubjectUsage {
     /** Returns the pause in milliseconds after which the subject is within the rate again. */
     int charge(SubjectId subject, QuotaType type, long amount, double rate) {
         long nowMs = clock.millis();
-        int pauseMs = update(subject, nowMs, account -> account.rates
-                .computeIfAbsent(type, first -> new TokenBucket(BURST_MS))
-                .add((double) amount, rate, nowMs));
+        int pauseMs = update(
+                subject,
+                nowMs,
+                account -> account.rates
+                        .computeIfAbsent(type, first -> new TokenBucket(BURST_MS))
+                        .add((double) amount, rate, nowMs));
         if (pauseMs > 0) {
             throttled.increment();
         }

@@ -50,12 +50,14 @@ final class GroupDescriptions {
     CompletionStage<Map<String, Object>> describe(Caller caller, String group, Predicate<String> wanted) {
         Predicate<String> allowed = topic -> caller.may(Operation.DESCRIBE, Resource.topic(topic));
         Predicate<String> topics = wanted.and(allowed);
-        return groups.ask(new Describe(group)).thenCompose(described -> progress(described, topics)
-                .thenApply(partitions -> description(caller, described, topics, partitions))
-                .thenCompose(description -> described.type() == GroupType.STREAMS
-                        ? groups.describeStreams(group)
-                                .thenApply(streams -> new StreamsDetails(streams, allowed, wanted).addTo(description))
-                        : CompletableFuture.completedFuture(description)));
+        return groups.ask(new Describe(group))
+                .thenCompose(described -> progress(described, topics)
+                        .thenApply(partitions -> description(caller, described, topics, partitions))
+                        .thenCompose(description -> described.type() == GroupType.STREAMS
+                                ? groups.describeStreams(group)
+                                        .thenApply(streams ->
+                                                new StreamsDetails(streams, allowed, wanted).addTo(description))
+                                : CompletableFuture.completedFuture(description)));
     }
 
     /** Whether a description names any topic. */

@@ -120,8 +120,8 @@ final class GroupList {
         return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
                 .thenCompose(all -> {
                     TreeMap<String, Map<String, Object>> byName = new TreeMap<>();
-                    answers.forEach(
-                            answer -> answer.join().forEach(group -> byName.put((String) group.get(GROUP), group)));
+                    answers.forEach(answer ->
+                            answer.join().forEach(group -> byName.put((String) group.get(GROUP), group)));
                     byName.keySet().removeIf(group -> !query.matches(group));
                     Caller caller = exchange.caller();
                     byName.keySet()

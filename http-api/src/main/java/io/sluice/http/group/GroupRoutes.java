@@ -98,7 +98,8 @@ public final class GroupRoutes implements Routes {
     private CompletionStage<HttpResponse> configure(Exchange exchange) {
         String group = exchange.path("group");
         return bodies.whole(
-                exchange, body -> settings.change(exchange.caller(), group, GroupSettings.changes(exchange, body))
+                exchange,
+                body -> settings.change(exchange.caller(), group, GroupSettings.changes(exchange, body))
                         .thenApply(stored -> Answers.nothing(NO_CONTENT)));
     }
 

@@ -114,12 +114,11 @@ final class GroupReporter {
         return ask(new GroupRequest.Describe(listed.groupId())).thenCompose(group -> {
             Draft draft =
                     new Draft(group, new ArrayList<>(), new TreeMap<>(), new TreeSet<>(), EnumSet.of(group.error()));
-            CompletableFuture<?> filled =
-                    switch (group.type()) {
-                        case CLASSIC, CONSUMER -> addOffsets(draft);
-                        case SHARE -> addQueue(draft);
-                        case STREAMS -> addTopology(draft).thenCompose(added -> addOffsets(draft));
-                    };
+            CompletableFuture<?> filled = switch (group.type()) {
+                case CLASSIC, CONSUMER -> addOffsets(draft);
+                case SHARE -> addQueue(draft);
+                case STREAMS -> addTopology(draft).thenCompose(added -> addOffsets(draft));
+            };
             return filled.thenApply(added -> draft);
         });
     }
@@ -150,8 +149,9 @@ final class GroupReporter {
                                 for (Subtopology subtopology :
                                         described.topology().subtopologies()) {
                                     subtopology.sources().forEach(draft.writes()::remove);
-                                    subtopology.inputs().stream().filter(exists).forEach(topic -> draft.known()
-                                            .put(topic, Reading.NOTHING));
+                                    subtopology.inputs().stream()
+                                            .filter(exists)
+                                            .forEach(topic -> draft.known().put(topic, Reading.NOTHING));
                                 }
                             }
                         },
@@ -163,10 +163,13 @@ final class GroupReporter {
         String name = draft.group().groupId();
         return ask(draft, new DescribeEpochGroup(name, GroupType.SHARE)).thenCompose(described -> {
             List<CompletableFuture<Void>> answers = new ArrayList<>();
-            described.initialized().forEach((id, partition) -> node.metadata()
-                    .topic(id)
-                    .ifPresent(topic -> answers.add(ask(new ShareKey(name, id, partition))
-                            .thenAccept(state -> add(draft, new PartitionKey(topic.name(), partition), state)))));
+            described
+                    .initialized()
+                    .forEach((id, partition) -> node.metadata()
+                            .topic(id)
+                            .ifPresent(topic -> answers.add(ask(new ShareKey(name, id, partition))
+                                    .thenAccept(
+                                            state -> add(draft, new PartitionKey(topic.name(), partition), state)))));
             return GroupLags.all(answers);
         });
     }

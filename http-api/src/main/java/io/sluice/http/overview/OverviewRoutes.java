@@ -107,23 +107,27 @@ public final class OverviewRoutes implements Routes {
                                 HttpMethods.GET,
                                 "/v1/overview/topics",
                                 Right.inHandler("lists the topics with DESCRIBE; DESCRIBE_CONFIGS for their retention"),
-                                exchange -> list(exchange, latest -> new TopicRows(
-                                                exchange,
-                                                node.metadata(),
-                                                node.settings(),
-                                                new TopicConfigs(node.settings()),
-                                                latest,
-                                                history)
-                                        .page()))
+                                exchange -> list(
+                                        exchange,
+                                        latest -> new TopicRows(
+                                                        exchange,
+                                                        node.metadata(),
+                                                        node.settings(),
+                                                        new TopicConfigs(node.settings()),
+                                                        latest,
+                                                        history)
+                                                .page()))
                         .with("search", "names", "internal", "sort", "order", "offset", "limit"),
                 Endpoint.of(
                                 HttpMethods.GET,
                                 "/v1/overview/groups",
                                 Right.inHandler(
                                         "lists the groups with DESCRIBE, or all with DESCRIBE on the cluster; counts the topics with DESCRIBE"),
-                                exchange -> list(exchange, latest -> new GroupRows(
-                                                exchange, node.metadata(), node.settings(), latest, history)
-                                        .page()))
+                                exchange -> list(
+                                        exchange,
+                                        latest -> new GroupRows(
+                                                        exchange, node.metadata(), node.settings(), latest, history)
+                                                .page()))
                         .with("search", "name", "topic", "late", "sort", "order", "offset", "limit"),
                 Endpoint.of(
                                 HttpMethods.GET,

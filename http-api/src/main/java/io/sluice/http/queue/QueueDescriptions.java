@@ -89,12 +89,14 @@ final class QueueDescriptions {
         queues.deadLetterTopic(caller.access(), group).ifPresent(topic -> queue.put("deadLetterTopic", topic));
         settings(caller, group, allConfigs).forEach(queue::putPOJO);
         Map<PartitionName, CompletableFuture<ShareResponse.Described>> answers = new TreeMap<>();
-        described.initialized().forEach((id, partition) -> node.metadata()
-                .topic(id)
-                .filter(topic -> caller.may(Operation.DESCRIBE, Resource.topic(topic.name())))
-                .ifPresent(topic -> answers.put(
-                        new PartitionName(topic.name(), partition),
-                        queues.ask(new ShareRequest.Describe(new ShareKey(group, id, partition))))));
+        described
+                .initialized()
+                .forEach((id, partition) -> node.metadata()
+                        .topic(id)
+                        .filter(topic -> caller.may(Operation.DESCRIBE, Resource.topic(topic.name())))
+                        .ifPresent(topic -> answers.put(
+                                new PartitionName(topic.name(), partition),
+                                queues.ask(new ShareRequest.Describe(new ShareKey(group, id, partition))))));
         return CompletableFuture.allOf(answers.values().toArray(CompletableFuture<?>[]::new))
                 .thenApplyAsync(
                         all -> {

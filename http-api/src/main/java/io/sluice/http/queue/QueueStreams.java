@@ -138,12 +138,14 @@ final class QueueStreams {
     }
 
     private static Source<Deliveries, NotUsed> deliveries(Worker worker, StreamWindow window) {
-        return Source.unfoldAsync(worker, same -> window.room()
-                .thenCompose(room -> worker.take(room, Worker.MAX_BYTES, ShareRequest.GROUP_LOCK))
-                .thenApply(found -> {
-                    found.ifPresent(window::delivered);
-                    return found.map(deliveries -> Pair.create(worker, deliveries));
-                }));
+        return Source.unfoldAsync(
+                worker,
+                same -> window.room()
+                        .thenCompose(room -> worker.take(room, Worker.MAX_BYTES, ShareRequest.GROUP_LOCK))
+                        .thenApply(found -> {
+                            found.ifPresent(window::delivered);
+                            return found.map(deliveries -> Pair.create(worker, deliveries));
+                        }));
     }
 
     private HttpResponse response(Exchange exchange, Source<ByteString, ?> events, CompletableFuture<Void> over) {

@@ -86,10 +86,11 @@ final class Redrive {
         CompletionStage<HttpResponse> one(long offset) {
             return read(letters, offset).thenCompose(found -> {
                 Record record = found.orElseThrow(() -> deleted(letters, offset, ""));
-                DeadLetter letter = DeadLetter.of(record, group).orElseThrow(() -> Problem.of(
-                                ProblemKind.REFUSED_RECORD,
-                                "The record is not a dead letter of the group " + Problem.quoted(group) + ".")
-                        .asException());
+                DeadLetter letter = DeadLetter.of(record, group)
+                        .orElseThrow(() -> Problem.of(
+                                        ProblemKind.REFUSED_RECORD,
+                                        "The record is not a dead letter of the group " + Problem.quoted(group) + ".")
+                                .asException());
                 return send(letter)
                         .thenCompose(sent -> outcomes.get(offset))
                         .thenApply(outcome -> answer(letter, outcome));
@@ -111,16 +112,19 @@ final class Redrive {
         }
 
         CompletionStage<HttpResponse> range(long first, long last) {
-            return scan(first, last, MAX_LETTERS).thenCompose(next -> CompletableFuture.allOf(
-                            outcomes.values().toArray(CompletableFuture<?>[]::new))
-                    .thenApply(all -> {
-                        ObjectNode answer = Json.MAPPER.createObjectNode().put("next", next);
-                        for (Outcome kind : Outcome.values()) {
-                            offsets(kind).forEach(answer.putArray(kind.name().toLowerCase(Locale.ROOT))::add);
-                        }
-                        audit();
-                        return Answers.json(answer);
-                    }));
+            return scan(first, last, MAX_LETTERS)
+                    .thenCompose(next -> CompletableFuture.allOf(
+                                    outcomes.values().toArray(CompletableFuture<?>[]::new))
+                            .thenApply(all -> {
+                                ObjectNode answer =
+                                        Json.MAPPER.createObjectNode().put("next", next);
+                                for (Outcome kind : Outcome.values()) {
+                                    offsets(kind)
+                                            .forEach(answer.putArray(kind.name().toLowerCase(Locale.ROOT))::add);
+                                }
+                                audit();
+                                return Answers.json(answer);
+                            }));
         }
 
         /** Returns the first offset that it has not looked at. */
@@ -198,10 +202,12 @@ final class Redrive {
         }
 
         private CompletionStage<Optional<Record>> read(PartitionName partition, long offset) {
-            return reader(partition).batchAt(offset).thenApply(batch -> batch.records().stream()
-                    .skip(batch.indexOf(offset))
-                    .findFirst()
-                    .filter(record -> record.offset() == offset));
+            return reader(partition)
+                    .batchAt(offset)
+                    .thenApply(batch -> batch.records().stream()
+                            .skip(batch.indexOf(offset))
+                            .findFirst()
+                            .filter(record -> record.offset() == offset));
         }
 
         private RangeReader reader(PartitionName partition) {

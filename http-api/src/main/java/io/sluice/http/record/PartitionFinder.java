@@ -28,9 +28,11 @@ public final class PartitionFinder {
 
     /** A topic that is there. */
     public TopicInfo topic(String name) {
-        return node.metadata().topic(name).orElseThrow(() -> Problem.of(
-                        ProblemKind.UNKNOWN_TOPIC, "There is no topic " + Problem.quoted(name) + ".")
-                .asException());
+        return node.metadata()
+                .topic(name)
+                .orElseThrow(
+                        () -> Problem.of(ProblemKind.UNKNOWN_TOPIC, "There is no topic " + Problem.quoted(name) + ".")
+                                .asException());
     }
 
     /** A replica that can be read here: the leader's, or a follower's up to its high watermark. */

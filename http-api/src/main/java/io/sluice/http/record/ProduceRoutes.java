@@ -220,8 +220,9 @@ public final class ProduceRoutes implements Routes {
     /** A record that names a topic only says where it came from. */
     private static CompletionStage<BodyForm> formOf(
             Exchange exchange, TopicInfo topic, Query query, SchemaRecords.Encoders encoders) {
-        return encoders.next(query.form().usesSchemas()).thenApply(encoder -> query.form()
-                .with(exchange, (origin, side, id, json) -> encoder.encode(topic.name(), side, id, json)));
+        return encoders.next(query.form().usesSchemas())
+                .thenApply(encoder -> query.form()
+                        .with(exchange, (origin, side, id, json) -> encoder.encode(topic.name(), side, id, json)));
     }
 
     private static ByteString lines(List<Map<String, Object>> results) {

@@ -137,10 +137,15 @@ public final class Bodies {
 
     /** Akka HTTP reports a malformed chunk or a body that breaks off only while the body is read. */
     private static Source<ByteString, ?> bytes(HttpEntity entity) {
-        return entity.withoutSizeLimit().getDataBytes().mapError(EntityStreamException.class, malformed -> Problem.of(
-                        ProblemKind.BAD_REQUEST,
-                        "The body is not valid HTTP: " + malformed.info().summary() + ".")
-                .asException());
+        return entity.withoutSizeLimit()
+                .getDataBytes()
+                .mapError(
+                        EntityStreamException.class,
+                        malformed -> Problem.of(
+                                        ProblemKind.BAD_REQUEST,
+                                        "The body is not valid HTTP: "
+                                                + malformed.info().summary() + ".")
+                                .asException());
     }
 
     private <T> CompletionStage<T> held(

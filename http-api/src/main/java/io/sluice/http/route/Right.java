@@ -40,8 +40,11 @@ public record Right(boolean needsLogin, boolean acceptsGrant, String description
     }
 
     private static Right on(Operation operation, String noun, Function<Exchange, Resource> resource) {
-        return new Right(true, false, operation + " on the " + noun, exchange -> exchange.caller()
-                .require(operation, resource.apply(exchange)));
+        return new Right(
+                true,
+                false,
+                operation + " on the " + noun,
+                exchange -> exchange.caller().require(operation, resource.apply(exchange)));
     }
 
     /** Also lets grants in. The check then applies to the issuer, and the handler must enforce {@link Caller#grant}. */

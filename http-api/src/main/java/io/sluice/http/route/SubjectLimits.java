@@ -32,8 +32,9 @@ public final class SubjectLimits {
 
     /** Also counts the bytes of an answer that is not a stream. */
     public static Handler query(Handler handler) {
-        return subscription(
-                counted(Limit.QUERIES, exchange -> handler.handle(exchange).thenApply(response -> {
+        return subscription(counted(
+                Limit.QUERIES,
+                exchange -> handler.handle(exchange).thenApply(response -> {
                     long bytes = response.entity().getContentLengthOption().orElse(0);
                     exchange.caller().subject().ifPresent(subject -> subject.charge(QuotaType.FETCH, bytes));
                     return response;

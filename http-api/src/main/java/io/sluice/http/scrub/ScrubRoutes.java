@@ -57,8 +57,11 @@ final class ScrubRoutes implements Routes {
                         PATH,
                         Right.onCluster(Operation.DESCRIBE).and(Right.inHandler("names the topics with DESCRIBE")),
                         this::describe),
-                Endpoint.of(HttpMethods.POST, PATH, Right.onCluster(Operation.ALTER), exchange -> http.bodies()
-                        .whole(exchange, body -> start(exchange, body))),
+                Endpoint.of(
+                        HttpMethods.POST,
+                        PATH,
+                        Right.onCluster(Operation.ALTER),
+                        exchange -> http.bodies().whole(exchange, body -> start(exchange, body))),
                 Endpoint.of(
                         HttpMethods.POST,
                         GiveUp.PATH,

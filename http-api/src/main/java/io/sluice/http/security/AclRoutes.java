@@ -61,8 +61,11 @@ public record AclRoutes(HttpServices http) implements Routes {
         return List.of(
                 Endpoint.of(HttpMethods.GET, ALL, describe, inBackground(this::list))
                         .with("search", "offset", "limit"),
-                Endpoint.of(HttpMethods.POST, ALL, alter, exchange -> http.bodies()
-                        .whole(exchange, body -> add(exchange, body))),
+                Endpoint.of(
+                        HttpMethods.POST,
+                        ALL,
+                        alter,
+                        exchange -> http.bodies().whole(exchange, body -> add(exchange, body))),
                 Endpoint.of(HttpMethods.DELETE, ALL, alter, this::delete).with(AclJson.NAMES.toArray(String[]::new)),
                 Endpoint.of(
                                 HttpMethods.GET,

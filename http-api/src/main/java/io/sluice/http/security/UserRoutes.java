@@ -48,8 +48,11 @@ public record UserRoutes(HttpServices http) implements Routes {
                                 exchange -> CompletableFuture.supplyAsync(
                                         () -> list(exchange), exchange.caller().timed(http.blocking())))
                         .with("search", "offset", "limit"),
-                Endpoint.of(HttpMethods.PUT, ONE, alter, exchange -> http.bodies()
-                        .whole(exchange, body -> set(exchange, body))),
+                Endpoint.of(
+                        HttpMethods.PUT,
+                        ONE,
+                        alter,
+                        exchange -> http.bodies().whole(exchange, body -> set(exchange, body))),
                 Endpoint.of(HttpMethods.DELETE, ONE, alter, this::delete));
     }
 

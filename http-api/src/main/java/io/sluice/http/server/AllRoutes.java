@@ -100,9 +100,11 @@ final class AllRoutes {
                 new ProducerRoutes(producer),
                 new TransactionRoutes(
                         node,
-                        new Transactions(node, node.producer(), services.clock(), work -> services.system()
-                                .executionContext()
-                                .execute(work)),
+                        new Transactions(
+                                node,
+                                node.producer(),
+                                services.clock(),
+                                work -> services.system().executionContext().execute(work)),
                         services.bodies(),
                         services.memory(),
                         services.blocking(),

@@ -52,9 +52,11 @@ public final class HostRule implements Predicate<String> {
     }
 
     public static HostRule of(Node node) {
-        return of(node.settings(), () -> node.metadata().brokers().values().stream()
-                .map(BrokerInfo::host)
-                .toList());
+        return of(
+                node.settings(),
+                () -> node.metadata().brokers().values().stream()
+                        .map(BrokerInfo::host)
+                        .toList());
     }
 
     /** @param told where clients are told that brokers are */

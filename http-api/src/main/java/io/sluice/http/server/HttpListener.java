@@ -65,8 +65,12 @@ final class HttpListener {
             Optional<Https> https) {
         Lines lines = new Lines();
         Flow<ByteString, ByteString, NotUsed> http = http(system, settings, requests);
-        return accept(system, address, settings, (connection, socket) -> serve(connection, socket, http, lines, https)
-                        .run(system))
+        return accept(
+                        system,
+                        address,
+                        settings,
+                        (connection, socket) ->
+                                serve(connection, socket, http, lines, https).run(system))
                 .thenApply(bound -> {
                     stopNodeOnFailure(system, "the HTTP listener", bound.second());
                     Duration tick = idleTimeout.dividedBy(Lines.TICKS);

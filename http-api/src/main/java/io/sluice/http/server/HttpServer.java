@@ -255,8 +255,10 @@ public final class HttpServer implements Protocol.Server {
     }
 
     private static OriginRule origins(Node node, InetSocketAddress address, HttpOptions options) {
-        return OriginRule.at(address.getAddress(), options.sockets().allowedOrigins(), () -> node.lastHttpAddresses()
-                .values());
+        return OriginRule.at(
+                address.getAddress(),
+                options.sockets().allowedOrigins(),
+                () -> node.lastHttpAddresses().values());
     }
 
     /** Where WebSockets go on when this node stops. */

@@ -27,12 +27,11 @@ public final class RefusedByParser extends ParsingErrorHandler {
 
     @Override
     public HttpResponse handle(StatusCode status, ErrorInfo error, LoggingAdapter log, ServerSettings settings) {
-        String limit =
-                switch (status.intValue()) {
-                    case URI_TOO_LONG -> " (sluice.http.uri.max.bytes)";
-                    case HEADER_TOO_LARGE -> " (sluice.http.header.max.bytes)";
-                    default -> "";
-                };
+        String limit = switch (status.intValue()) {
+            case URI_TOO_LONG -> " (sluice.http.uri.max.bytes)";
+            case HEADER_TOO_LARGE -> " (sluice.http.header.max.bytes)";
+            default -> "";
+        };
         String summary = error.summary().isEmpty() ? status.reason() : error.summary();
         String sentence = summary.replaceAll("\\p{Cntrl}", "?") + limit + ".";
         return Answers.problem(

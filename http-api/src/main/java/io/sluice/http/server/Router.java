@@ -135,11 +135,14 @@ final class Router {
     }
 
     private CompletionStage<HttpResponse> guarded(Endpoint endpoint, Exchange exchange) {
-        return answer(exchange.request(), errors(endpoint, exchange), () -> authenticator
-                        .authenticate(endpoint, exchange)
-                        .thenApply(exchange::from)
-                        .thenCompose(known ->
-                                answer(known.request(), errors(endpoint, known), () -> authorized(endpoint, known))))
+        return answer(
+                        exchange.request(),
+                        errors(endpoint, exchange),
+                        () -> authenticator
+                                .authenticate(endpoint, exchange)
+                                .thenApply(exchange::from)
+                                .thenCompose(known -> answer(
+                                        known.request(), errors(endpoint, known), () -> authorized(endpoint, known))))
                 .thenApply(response -> authenticator.finish(exchange.request(), response));
     }
 

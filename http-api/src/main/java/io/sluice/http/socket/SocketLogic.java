@@ -203,11 +203,13 @@ final class SocketLogic extends GuardedLogic {
     @Override
     void onGrantChanged(Grant before, Grant now) {
         session.judge(FrameError.FORBIDDEN, this::denial);
-        session.judge(FrameError.GRANT_CHANGED, frame -> frame.topics().stream()
-                .map(TopicSelection::topic)
-                .filter(topic -> !before.read(topic).equals(now.read(topic)))
-                .findFirst()
-                .map(topic -> "the new grant allows other records of " + topic + ": subscribe again"));
+        session.judge(
+                FrameError.GRANT_CHANGED,
+                frame -> frame.topics().stream()
+                        .map(TopicSelection::topic)
+                        .filter(topic -> !before.read(topic).equals(now.read(topic)))
+                        .findFirst()
+                        .map(topic -> "the new grant allows other records of " + topic + ": subscribe again"));
         if (!before.query().equals(now.query())) {
             queries.failAll(
                     now.query().isPresent() ? FrameError.GRANT_CHANGED : FrameError.FORBIDDEN,

@@ -295,10 +295,12 @@ public final class TopicRoutes implements Routes {
     private CompletionStage<Void> reassign(List<ReassignmentChange> moves, int timeoutMs) {
         return moves.isEmpty()
                 ? CompletableFuture.completedFuture(null)
-                : node.controller().alterReassignments(moves, true, timeoutMs).thenAccept(results -> results.stream()
-                        // The topics of live queries come and go.
-                        .filter(result -> result.error() != ErrorCode.UNKNOWN_TOPIC_OR_PARTITION)
-                        .forEach(result -> check(result.error(), result.message())));
+                : node.controller()
+                        .alterReassignments(moves, true, timeoutMs)
+                        .thenAccept(results -> results.stream()
+                                // The topics of live queries come and go.
+                                .filter(result -> result.error() != ErrorCode.UNKNOWN_TOPIC_OR_PARTITION)
+                                .forEach(result -> check(result.error(), result.message())));
     }
 
     private CompletionStage<Void> configure(TopicInfo topic, List<ConfigOp> ops, boolean validate) {

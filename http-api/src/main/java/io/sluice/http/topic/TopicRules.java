@@ -46,9 +46,10 @@ final class TopicRules {
 
     /** A topic that is there. */
     static TopicInfo known(MetadataImage image, String name) {
-        return image.topic(name).orElseThrow(() -> Problem.of(
-                        ProblemKind.UNKNOWN_TOPIC, "There is no topic " + Problem.quoted(name) + ".")
-                .asException());
+        return image.topic(name)
+                .orElseThrow(
+                        () -> Problem.of(ProblemKind.UNKNOWN_TOPIC, "There is no topic " + Problem.quoted(name) + ".")
+                                .asException());
     }
 
     /** The topic that a body wants. */

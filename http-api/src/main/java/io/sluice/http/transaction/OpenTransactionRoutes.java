@@ -78,8 +78,11 @@ public final class OpenTransactionRoutes implements Routes {
                         ABORT,
                         Right.inHandler("WRITE on the transactional id"),
                         exchange -> http.bodies().whole(exchange, body -> abort(exchange, body))),
-                Endpoint.of(HttpMethods.POST, ABORT_HANGING, Right.onCluster(Operation.ALTER), exchange -> http.bodies()
-                        .whole(exchange, body -> abortHanging(exchange, body))));
+                Endpoint.of(
+                        HttpMethods.POST,
+                        ABORT_HANGING,
+                        Right.onCluster(Operation.ALTER),
+                        exchange -> http.bodies().whole(exchange, body -> abortHanging(exchange, body))));
     }
 
     private CompletionStage<HttpResponse> list(Exchange exchange) {

@@ -118,9 +118,10 @@ record OpenTransactions(Node node, Reports reports, Executor blocking, InstantSo
                 throw ErrorProblems.of(found.error(), null).asException();
             }
             Map<String, List<Integer>> partitions = new TreeMap<>();
-            found.partitions().forEach(partition -> partitions
-                    .computeIfAbsent(partition.topic(), topic -> new ArrayList<>())
-                    .add(partition.partition()));
+            found.partitions()
+                    .forEach(partition -> partitions
+                            .computeIfAbsent(partition.topic(), topic -> new ArrayList<>())
+                            .add(partition.partition()));
             partitions.values().forEach(Collections::sort);
             return Optional.of(new Open(
                             id,

@@ -106,8 +106,9 @@ class EncodedBodiesIT {
 
         assertThat(bomb.length).isLessThan(100_000);
         Web.problem(send(JSON, "gzip", bomb, false), 413, "too-large");
-        Awaitility.await().untilAsserted(() -> assertThat(NODE.web().metric("sluice.http.memory.used"))
-                .isZero());
+        Awaitility.await()
+                .untilAsserted(() ->
+                        assertThat(NODE.web().metric("sluice.http.memory.used")).isZero());
     }
 
     @Test

@@ -42,9 +42,10 @@ class ForeignPagesTest {
 
     private static Map<String, String> headers(HttpResponse response) {
         Map<String, String> headers = new TreeMap<>();
-        response.getHeaders().forEach(header -> assertThat(headers.put(header.name(), header.value()))
-                .as("%s is there once", header.name())
-                .isNull());
+        response.getHeaders()
+                .forEach(header -> assertThat(headers.put(header.name(), header.value()))
+                        .as("%s is there once", header.name())
+                        .isNull());
         return headers;
     }
 
@@ -84,8 +85,9 @@ class ForeignPagesTest {
         assertThat(headers(pages.allow(from(HttpRequest.GET("/x"), APP), Answers.nothing(503))))
                 .containsEntry("Access-Control-Allow-Origin", APP)
                 .containsEntry("Vary", "Origin")
-                .hasEntrySatisfying("Access-Control-Expose-Headers", exposed -> assertThat(exposed)
-                        .contains("Location", "Retry-After"));
+                .hasEntrySatisfying(
+                        "Access-Control-Expose-Headers",
+                        exposed -> assertThat(exposed).contains("Location", "Retry-After"));
         assertThat(headers(pages.allow(from(HttpRequest.GET("/x"), EVIL), Answers.nothing(200))))
                 .containsOnlyKeys("Vary");
         assertThat(headers(pages.allow(HttpRequest.GET("/x"), Answers.nothing(200))))

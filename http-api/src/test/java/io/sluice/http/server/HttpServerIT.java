@@ -103,8 +103,9 @@ class HttpServerIT {
             for (int i = 0; i < 2; i++) {
                 sockets.add(connect(web));
             }
-            Awaitility.await().untilAsserted(() -> assertThat(web.metric("sluice.http.connections"))
-                    .isEqualTo(2));
+            Awaitility.await()
+                    .untilAsserted(() ->
+                            assertThat(web.metric("sluice.http.connections")).isEqualTo(2));
 
             HttpResponse<String> refused = web.get("/health/live");
 
@@ -242,8 +243,9 @@ class HttpServerIT {
             assertThat(System.nanoTime() - began)
                     .as("not before its time, which began with the answer")
                     .isGreaterThan(6_000_000_000L);
-            Awaitility.await().untilAsserted(() -> assertThat(web.metric("sluice.http.connections"))
-                    .isZero());
+            Awaitility.await()
+                    .untilAsserted(() ->
+                            assertThat(web.metric("sluice.http.connections")).isZero());
         }
     }
 
@@ -280,8 +282,9 @@ class HttpServerIT {
             socket.getOutputStream()
                     .write("GET /v1/topics/t/partitions/0/records?wait=20000 HTTP/1.1\r\nHost: x\r\n\r\n"
                             .getBytes(US_ASCII));
-            Awaitility.await().untilAsserted(() -> assertThat(web.metric("sluice.http.waits"))
-                    .isEqualTo(1));
+            Awaitility.await()
+                    .untilAsserted(
+                            () -> assertThat(web.metric("sluice.http.waits")).isEqualTo(1));
             // When
             web.server.close();
             // Then
@@ -322,9 +325,10 @@ class HttpServerIT {
             // Then
             assertThat(socket.getInputStream().readNBytes(3)).containsExactly(0x8a, 1, 'x');
             assertThat(web.metric("sluice.websocket.connections")).isEqualTo(1);
-            Awaitility.await().untilAsserted(() -> assertThat(web.metric("sluice.http.connections"))
-                    .as("it is none of HTTP's any more")
-                    .isZero());
+            Awaitility.await()
+                    .untilAsserted(() -> assertThat(web.metric("sluice.http.connections"))
+                            .as("it is none of HTTP's any more")
+                            .isZero());
             // When
             web.server.close();
             // Then: bye, and a close frame

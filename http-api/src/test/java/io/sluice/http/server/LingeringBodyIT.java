@@ -103,8 +103,9 @@ class LingeringBodyIT {
         var answers = Source.single(request)
                 .concat(Source.never())
                 .via(Http.get(system).connectionTo("127.0.0.1").toPort(SQL_PORT).http2WithPriorKnowledge())
-                .mapAsync(1, answer -> body.first()
-                        .thenApply(sent -> answer.status().intValue()));
+                .mapAsync(
+                        1,
+                        answer -> body.first().thenApply(sent -> answer.status().intValue()));
 
         assertThat(answers.runWith(Sink.head(), system))
                 .succeedsWithin(Patience.WITHIN)

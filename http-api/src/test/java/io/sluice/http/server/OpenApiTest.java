@@ -113,16 +113,19 @@ class OpenApiTest {
     void everyReferenceLeadsSomewhereAndEveryOperationHasItsName() throws Exception {
         JsonNode file = file();
         assertThat(file.path("openapi").asText()).isEqualTo("3.1.0");
-        assertThat(file.findValuesAsText("$ref")).isNotEmpty().allSatisfy(reference -> assertThat(
-                        file.at(reference.substring(1)).isMissingNode())
-                .as(reference)
-                .isFalse());
+        assertThat(file.findValuesAsText("$ref"))
+                .isNotEmpty()
+                .allSatisfy(
+                        reference -> assertThat(file.at(reference.substring(1)).isMissingNode())
+                                .as(reference)
+                                .isFalse());
         assertThat(file.path("paths").findValuesAsText("operationId"))
                 .hasSize(endpoints().size())
                 .doesNotHaveDuplicates();
-        assertThat(file.findValues("responses")).allSatisfy(responses -> assertThat(
-                        responses.at("/default/content").has("application/problem+json"))
-                .isTrue());
+        assertThat(file.findValues("responses"))
+                .allSatisfy(
+                        responses -> assertThat(responses.at("/default/content").has("application/problem+json"))
+                                .isTrue());
     }
 
     @Test

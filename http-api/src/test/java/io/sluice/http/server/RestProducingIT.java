@@ -165,8 +165,9 @@ class RestProducingIT {
                         .statusCode())
                 .isEqualTo(202);
 
-        Awaitility.await().untilAsserted(() -> assertThat(NODE.page("loose", "").path("records"))
-                .hasSize(1));
+        Awaitility.await()
+                .untilAsserted(
+                        () -> assertThat(NODE.page("loose", "").path("records")).hasSize(1));
     }
 
     @ParameterizedTest

@@ -128,8 +128,10 @@ final class GrantedReadsProperty {
         Predicate<Stored> readable = stored -> stored.form() == Form.JSON;
         return any(List.of(
                 new Condition("key == :p", key, stored -> stored.key().equals(key)),
-                new Condition("key startsWith :p", customer + "/", stored -> stored.key()
-                        .startsWith(customer + "/")),
+                new Condition(
+                        "key startsWith :p",
+                        customer + "/",
+                        stored -> stored.key().startsWith(customer + "/")),
                 new Condition("headers.owner == :p", customer, owns),
                 new Condition("$.owner == :p", customer, readable.and(owns)),
                 new Condition("$.owner != :p", customer, readable.and(owns.negate())),
@@ -141,8 +143,10 @@ final class GrantedReadsProperty {
         return any(List.of(
                 new Condition("key || !key", null, stored -> true),
                 new Condition("!$.missing || partition == 0", null, stored -> true),
-                new Condition("key == " + json(wanted.key()), null, stored -> stored.key()
-                        .equals(wanted.key())),
+                new Condition(
+                        "key == " + json(wanted.key()),
+                        null,
+                        stored -> stored.key().equals(wanted.key())),
                 new Condition("headers.owner == " + json(wanted.owner()), null, sameOwner),
                 new Condition("headers.owner != " + json(wanted.owner()), null, sameOwner.negate())));
     }

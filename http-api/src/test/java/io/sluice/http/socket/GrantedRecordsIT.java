@@ -88,17 +88,16 @@ class GrantedRecordsIT {
     @ParameterizedTest
     @MethodSource("clientFrames")
     void noFrameReachesBeyondTheGrant(String type) throws Exception {
-        String fields =
-                switch (type) {
-                    case "authenticate" -> "'ticket':'" + NODE.ticket("root") + "'";
-                    case "subscribe" -> "'id':'a','topics':['empty','foreign']";
-                    case "produce" -> "'id':'a','topic':'empty','records':[{'v':'x'}]";
-                    case "query" -> "'id':'a','sql':'PRINT foreign'";
-                    case "commit", "seek" -> "'id':'a','positions':{'foreign':{'0':0}}";
-                    case "ack" -> "'id':'a','topic':'empty','partition':0,'accept':[[0,0]]";
-                    case "credit" -> "'id':'a','records':1";
-                    default -> "'id':'a'";
-                };
+        String fields = switch (type) {
+            case "authenticate" -> "'ticket':'" + NODE.ticket("root") + "'";
+            case "subscribe" -> "'id':'a','topics':['empty','foreign']";
+            case "produce" -> "'id':'a','topic':'empty','records':[{'v':'x'}]";
+            case "query" -> "'id':'a','sql':'PRINT foreign'";
+            case "commit", "seek" -> "'id':'a','positions':{'foreign':{'0':0}}";
+            case "ack" -> "'id':'a','topic':'empty','partition':0,'accept':[[0,0]]";
+            case "credit" -> "'id':'a','records':1";
+            default -> "'id':'a'";
+        };
         String path = type.equals("produce") ? WebSocketRoute.PRODUCE : WebSocketRoute.SUBSCRIBE;
         try (TestSocket socket = NODE.socketWith(reading(read("empty", "ann")), path)) {
             socket.say("{'type':'" + type + "'," + fields + "}");

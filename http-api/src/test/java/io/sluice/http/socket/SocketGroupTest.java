@@ -91,9 +91,11 @@ class SocketGroupTest {
         // Given
         session.onFrame(subscribe(
                 "a", null, new From.Group("g", StartPosition.latest(), false), new ClientFrame.Grant(5, null)));
-        assertThat(effects.remove(0)).isInstanceOfSatisfying(SocketEffect.Open.class, open -> assertThat(
-                        open.request().from())
-                .isEqualTo(new StartPosition.Group("g", StartPosition.latest(), false, "websocket")));
+        assertThat(effects.remove(0))
+                .isInstanceOfSatisfying(
+                        SocketEffect.Open.class,
+                        open -> assertThat(open.request().from())
+                                .isEqualTo(new StartPosition.Group("g", StartPosition.latest(), false, "websocket")));
         assertThat(effects.remove(0)).isEqualTo(new SocketEffect.Pull("a"));
         session.onFrame(new ClientFrame.Pause("a"));
         session.onEvent("a", new SubscriptionEvent.Progress("orders", 0, 5));

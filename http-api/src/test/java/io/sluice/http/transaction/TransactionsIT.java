@@ -288,11 +288,11 @@ class TransactionsIT {
                 .mapToObj(partition -> "{'topic': '@', 'partition': " + partition + "}")
                 .toList();
 
-        await().untilAsserted(
-                        () -> assertThat(problem(post("/v1/transactions", "'records': " + records), 413, "too-large")
-                                        .path("detail")
-                                        .asText())
-                                .contains("sluice.transaction.partitions.max"));
+        await().untilAsserted(() -> assertThat(
+                        problem(post("/v1/transactions", "'records': " + records), 413, "too-large")
+                                .path("detail")
+                                .asText())
+                .contains("sluice.transaction.partitions.max"));
     }
 
     @Test

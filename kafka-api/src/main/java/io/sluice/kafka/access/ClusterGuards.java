@@ -84,32 +84,38 @@ final class ClusterGuards {
 
     static Verdict<ListPartitionReassignmentsResponseData> listReassignments(
             Check check, ListPartitionReassignmentsRequestData request) {
-        return Verdict.whole(check.cluster(DESCRIBE), (response, denial) -> response.setErrorCode(denial.code())
-                .setErrorMessage(denial.message()));
+        return Verdict.whole(
+                check.cluster(DESCRIBE),
+                (response, denial) -> response.setErrorCode(denial.code()).setErrorMessage(denial.message()));
     }
 
     static Verdict<DescribeQuorumResponseData> describeQuorum(Check check, DescribeQuorumRequestData request) {
-        return Verdict.whole(check.cluster(DESCRIBE), (response, denial) -> response.setErrorCode(denial.code())
-                .setErrorMessage(denial.message()));
+        return Verdict.whole(
+                check.cluster(DESCRIBE),
+                (response, denial) -> response.setErrorCode(denial.code()).setErrorMessage(denial.message()));
     }
 
     static Verdict<RemoveRaftVoterResponseData> removeRaftVoter(Check check, RemoveRaftVoterRequestData request) {
-        return Verdict.whole(check.cluster(ALTER), (response, denial) -> response.setErrorCode(denial.code())
-                .setErrorMessage(denial.message()));
+        return Verdict.whole(
+                check.cluster(ALTER),
+                (response, denial) -> response.setErrorCode(denial.code()).setErrorMessage(denial.message()));
     }
 
     static Verdict<AddRaftVoterResponseData> addRaftVoter(Check check, AddRaftVoterRequestData request) {
-        return Verdict.whole(check.cluster(ALTER), (response, denial) -> response.setErrorCode(denial.code())
-                .setErrorMessage(denial.message()));
+        return Verdict.whole(
+                check.cluster(ALTER),
+                (response, denial) -> response.setErrorCode(denial.code()).setErrorMessage(denial.message()));
     }
 
     static Verdict<UpdateFeaturesResponseData> updateFeatures(Check check, UpdateFeaturesRequestData request) {
-        return Verdict.whole(check.cluster(ALTER), (response, denial) -> response.setErrorCode(denial.code())
-                .setErrorMessage(denial.message()));
+        return Verdict.whole(
+                check.cluster(ALTER),
+                (response, denial) -> response.setErrorCode(denial.code()).setErrorMessage(denial.message()));
     }
 
     static Verdict<UnregisterBrokerResponseData> unregisterBroker(Check check, UnregisterBrokerRequestData request) {
-        return Verdict.whole(check.cluster(ALTER), (response, denial) -> response.setErrorCode(denial.code())
-                .setErrorMessage(denial.message()));
+        return Verdict.whole(
+                check.cluster(ALTER),
+                (response, denial) -> response.setErrorCode(denial.code()).setErrorMessage(denial.message()));
     }
 }

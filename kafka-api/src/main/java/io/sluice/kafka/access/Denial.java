@@ -16,13 +16,12 @@ record Denial(short code, String message) {
 
     /** The message omits the name of the resource, which the client may not know. */
     static Denial of(Operation operation, ResourceType type) {
-        ErrorCode error =
-                switch (type) {
-                    case TOPIC -> ErrorCode.TOPIC_AUTHORIZATION_FAILED;
-                    case GROUP -> ErrorCode.GROUP_AUTHORIZATION_FAILED;
-                    case TRANSACTIONAL_ID -> ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
-                    case CLUSTER, DELEGATION_TOKEN, USER -> ErrorCode.CLUSTER_AUTHORIZATION_FAILED;
-                };
+        ErrorCode error = switch (type) {
+            case TOPIC -> ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+            case GROUP -> ErrorCode.GROUP_AUTHORIZATION_FAILED;
+            case TRANSACTIONAL_ID -> ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
+            case CLUSTER, DELEGATION_TOKEN, USER -> ErrorCode.CLUSTER_AUTHORIZATION_FAILED;
+        };
         return new Denial(
                 error, "Authorization failed: the request needs " + operation + " on the " + type.label() + ".");
     }

@@ -68,7 +68,8 @@ final class GroupGuards {
 
     static Verdict<JoinGroupResponseData> join(Check check, JoinGroupRequestData request) {
         return Verdict.whole(
-                check.group(READ, request.groupId()), (response, denial) -> response.setErrorCode(denial.code())
+                check.group(READ, request.groupId()),
+                (response, denial) -> response.setErrorCode(denial.code())
                         .setProtocolName(check.version() >= NULL_PROTOCOL_VERSION ? null : ""));
     }
 

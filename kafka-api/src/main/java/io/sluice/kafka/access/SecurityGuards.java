@@ -35,8 +35,9 @@ final class SecurityGuards {
     private SecurityGuards() {}
 
     static Verdict<DescribeAclsResponseData> describeAcls(Check check, DescribeAclsRequestData request) {
-        return Verdict.whole(check.cluster(DESCRIBE), (response, denial) -> response.setErrorCode(denial.code())
-                .setErrorMessage(denial.message()));
+        return Verdict.whole(
+                check.cluster(DESCRIBE),
+                (response, denial) -> response.setErrorCode(denial.code()).setErrorMessage(denial.message()));
     }
 
     static Verdict<CreateAclsResponseData> createAcls(Check check, CreateAclsRequestData request) {
@@ -56,9 +57,11 @@ final class SecurityGuards {
 
     static Verdict<DescribeClientQuotasResponseData> describeQuotas(
             Check check, DescribeClientQuotasRequestData request) {
-        return Verdict.whole(check.cluster(DESCRIBE_CONFIGS), (response, denial) -> response.setErrorCode(denial.code())
-                .setErrorMessage(denial.message())
-                .setEntries(null));
+        return Verdict.whole(
+                check.cluster(DESCRIBE_CONFIGS),
+                (response, denial) -> response.setErrorCode(denial.code())
+                        .setErrorMessage(denial.message())
+                        .setEntries(null));
     }
 
     static Verdict<AlterClientQuotasResponseData> alterQuotas(Check check, AlterClientQuotasRequestData request) {
@@ -80,8 +83,9 @@ final class SecurityGuards {
 
     static Verdict<DescribeUserScramCredentialsResponseData> describeUsers(
             Check check, DescribeUserScramCredentialsRequestData request) {
-        return Verdict.whole(check.cluster(DESCRIBE), (response, denial) -> response.setErrorCode(denial.code())
-                .setErrorMessage(denial.message()));
+        return Verdict.whole(
+                check.cluster(DESCRIBE),
+                (response, denial) -> response.setErrorCode(denial.code()).setErrorMessage(denial.message()));
     }
 
     static Verdict<AlterUserScramCredentialsResponseData> alterUsers(

@@ -107,8 +107,9 @@ final class ShareGroupGuards {
             Check check, AlterShareGroupOffsetsRequestData request) {
         Optional<Denial> group = check.group(READ, request.groupId());
         if (group.isPresent()) {
-            return Verdict.whole(group, (response, denial) -> response.setErrorCode(denial.code())
-                    .setErrorMessage(denial.message()));
+            return Verdict.whole(
+                    group,
+                    (response, denial) -> response.setErrorCode(denial.code()).setErrorMessage(denial.message()));
         }
         return Verdict.each(
                 request.topics(),
@@ -133,8 +134,9 @@ final class ShareGroupGuards {
             Check check, DeleteShareGroupOffsetsRequestData request) {
         Optional<Denial> group = check.group(DELETE, request.groupId());
         if (group.isPresent()) {
-            return Verdict.whole(group, (response, denial) -> response.setErrorCode(denial.code())
-                    .setErrorMessage(denial.message()));
+            return Verdict.whole(
+                    group,
+                    (response, denial) -> response.setErrorCode(denial.code()).setErrorMessage(denial.message()));
         }
         return Verdict.each(
                 request.topics(),

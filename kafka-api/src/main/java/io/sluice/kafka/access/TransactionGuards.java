@@ -138,8 +138,10 @@ final class TransactionGuards {
         if (check.hasOnCluster(CLUSTER_ACTION)) {
             return Verdict.pass();
         }
-        return Verdict.whole(check.cluster(ALTER), (response, denial) -> request.markers()
-                .forEach(marker -> response.markers().add(refusedMarker(marker, denial))));
+        return Verdict.whole(
+                check.cluster(ALTER),
+                (response, denial) ->
+                        request.markers().forEach(marker -> response.markers().add(refusedMarker(marker, denial))));
     }
 
     private static WritableTxnMarkerResult refusedMarker(WritableTxnMarker marker, Denial denial) {

@@ -234,12 +234,11 @@ final class ConfigAlteration {
 
     /** Repeating what a broker was started with is no change, and the controller is not asked for it. */
     private ConfigChange change(Wanted wanted) {
-        ResourceType type =
-                switch (wanted.resource().type()) {
-                    case ConfigResourceType.TOPIC -> ResourceType.TOPIC;
-                    case ConfigResourceType.GROUP -> ResourceType.GROUP;
-                    default -> ResourceType.BROKER;
-                };
+        ResourceType type = switch (wanted.resource().type()) {
+            case ConfigResourceType.TOPIC -> ResourceType.TOPIC;
+            case ConfigResourceType.GROUP -> ResourceType.GROUP;
+            default -> ResourceType.BROKER;
+        };
         List<ConfigOp> ops = type != ResourceType.BROKER
                 ? wanted.ops()
                 : wanted.ops().stream()
@@ -257,12 +256,11 @@ final class ConfigAlteration {
     }
 
     private static Resource resource(ConfigResult result) {
-        byte type =
-                switch (result.type()) {
-                    case TOPIC -> ConfigResourceType.TOPIC;
-                    case GROUP -> ConfigResourceType.GROUP;
-                    case BROKER -> ConfigResourceType.BROKER;
-                };
+        byte type = switch (result.type()) {
+            case TOPIC -> ConfigResourceType.TOPIC;
+            case GROUP -> ConfigResourceType.GROUP;
+            case BROKER -> ConfigResourceType.BROKER;
+        };
         return new Resource(type, result.name());
     }
 

@@ -67,8 +67,9 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
             }
         }
         return mutations
-                .submit(admitted, all -> node.controller()
-                        .createPartitions(all, request.validateOnly(), request.timeoutMs()))
+                .submit(
+                        admitted,
+                        all -> node.controller().createPartitions(all, request.validateOnly(), request.timeoutMs()))
                 .thenApply(made -> {
                     made.forEach(result ->
                             results.put(result.name(), result(result.name(), result.error(), result.message())));

@@ -83,8 +83,9 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
             }
         }
         return mutations
-                .submit(admitted, all -> node.controller()
-                        .createTopics(all, request.validateOnly(), request.timeoutMs()))
+                .submit(
+                        admitted,
+                        all -> node.controller().createTopics(all, request.validateOnly(), request.timeoutMs()))
                 .thenApply(made -> {
                     made.forEach(result -> results.put(result.name(), wire(result)));
                     return response(results);

@@ -102,8 +102,9 @@ final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumRequestDat
         Stream.concat(quorum.voters().stream(), quorum.observers().stream())
                 .map(replica -> node.metadata().brokers().get(replica.broker()))
                 .filter(broker -> broker != null)
-                .forEach(broker -> advertised.find(broker, context).ifPresent(address -> response.nodes()
-                        .add(endpoint(broker, address))));
+                .forEach(broker -> advertised
+                        .find(broker, context)
+                        .ifPresent(address -> response.nodes().add(endpoint(broker, address))));
         return response;
     }
 

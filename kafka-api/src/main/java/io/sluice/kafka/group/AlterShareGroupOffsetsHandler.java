@@ -36,9 +36,11 @@ final class AlterShareGroupOffsetsHandler
     public CompletionStage<AlterShareGroupOffsetsResponseData> handle(
             RequestContext context, AlterShareGroupOffsetsRequestData request) {
         Map<PartitionKey, Long> offsets = new HashMap<>();
-        request.topics().forEach(topic -> topic.partitions()
-                .forEach(partition -> offsets.put(
-                        new PartitionKey(topic.topicName(), partition.partitionIndex()), partition.startOffset())));
+        request.topics()
+                .forEach(topic -> topic.partitions()
+                        .forEach(partition -> offsets.put(
+                                new PartitionKey(topic.topicName(), partition.partitionIndex()),
+                                partition.startOffset())));
         return coordinators
                 .ask(new AlterShareOffsets(request.groupId(), offsets))
                 .thenApply(outcome -> response(request, outcome));

@@ -80,8 +80,10 @@ final class ConsumerGroupDescribeHandler
 
     private Assignment assignment(PartitionSet partitions) {
         return new Assignment()
-                .setTopicPartitions(
-                        TopicNames.named(node.metadata(), partitions, (topic, numbers) -> new TopicPartitions()
+                .setTopicPartitions(TopicNames.named(
+                        node.metadata(),
+                        partitions,
+                        (topic, numbers) -> new TopicPartitions()
                                 .setTopicId(TopicNames.kafka(topic.id()))
                                 .setTopicName(topic.name())
                                 .setPartitions(numbers)));

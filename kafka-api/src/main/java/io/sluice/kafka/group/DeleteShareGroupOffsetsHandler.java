@@ -44,13 +44,14 @@ final class DeleteShareGroupOffsetsHandler
     private DeleteShareGroupOffsetsResponseData response(ShareOffsetsDeleted outcome) {
         DeleteShareGroupOffsetsResponseData response = new DeleteShareGroupOffsetsResponseData()
                 .setErrorCode(outcome.error().code());
-        outcome.topics().forEach((name, error) -> response.responses()
-                .add(new DeleteShareGroupOffsetsResponseTopic()
-                        .setTopicName(name)
-                        .setTopicId(TopicNames.idOf(node.metadata(), name))
-                        .setErrorCode(error.code())
-                        .setErrorMessage(
-                                error == ErrorCode.NONE ? null : "There is no offset information to delete.")));
+        outcome.topics()
+                .forEach((name, error) -> response.responses()
+                        .add(new DeleteShareGroupOffsetsResponseTopic()
+                                .setTopicName(name)
+                                .setTopicId(TopicNames.idOf(node.metadata(), name))
+                                .setErrorCode(error.code())
+                                .setErrorMessage(
+                                        error == ErrorCode.NONE ? null : "There is no offset information to delete.")));
         return response;
     }
 }

@@ -55,11 +55,12 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
         }
 
         CoordinatorTopic kind = request.keyType() == GROUP ? groups : transactions;
-        return kind.get().thenCompose(topic -> leadersKnown(kind, keys(context, request), topic)
-                .thenCompose(known -> anyLacksListener(context, kind, keys(context, request), topic)
-                        ? pause()
-                        : CompletableFuture.<Void>completedFuture(null))
-                .thenApply(known -> respond(context, request, key -> coordinator(context, kind, topic, key))));
+        return kind.get()
+                .thenCompose(topic -> leadersKnown(kind, keys(context, request), topic)
+                        .thenCompose(known -> anyLacksListener(context, kind, keys(context, request), topic)
+                                ? pause()
+                                : CompletableFuture.<Void>completedFuture(null))
+                        .thenApply(known -> respond(context, request, key -> coordinator(context, kind, topic, key))));
     }
 
     private static CompletionStage<FindCoordinatorResponseData> refuse(

@@ -58,10 +58,11 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData, Off
         if (request.topics() == null) {
             return group.setTopics(null);
         }
-        request.topics().forEach(topic -> group.topics()
-                .add(new OffsetFetchRequestTopics()
-                        .setName(topic.name())
-                        .setPartitionIndexes(topic.partitionIndexes())));
+        request.topics()
+                .forEach(topic -> group.topics()
+                        .add(new OffsetFetchRequestTopics()
+                                .setName(topic.name())
+                                .setPartitionIndexes(topic.partitionIndexes())));
         return group;
     }
 
@@ -83,13 +84,14 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData, Off
         response.setErrorCode(version >= FIRST_WITH_GROUP_ERROR ? group.errorCode() : 0);
         group.topics().forEach(from -> {
             OffsetFetchResponseTopic to = new OffsetFetchResponseTopic().setName(from.name());
-            from.partitions().forEach(partition -> to.partitions()
-                    .add(new OffsetFetchResponsePartition()
-                            .setPartitionIndex(partition.partitionIndex())
-                            .setCommittedOffset(partition.committedOffset())
-                            .setCommittedLeaderEpoch(partition.committedLeaderEpoch())
-                            .setMetadata(partition.metadata())
-                            .setErrorCode(partition.errorCode())));
+            from.partitions()
+                    .forEach(partition -> to.partitions()
+                            .add(new OffsetFetchResponsePartition()
+                                    .setPartitionIndex(partition.partitionIndex())
+                                    .setCommittedOffset(partition.committedOffset())
+                                    .setCommittedLeaderEpoch(partition.committedLeaderEpoch())
+                                    .setMetadata(partition.metadata())
+                                    .setErrorCode(partition.errorCode())));
             response.topics().add(to);
         });
     }

@@ -61,8 +61,10 @@ final class ShareGroupDescribeHandler
     }
 
     private Member member(EpochMemberDescribed member) {
-        List<TopicPartitions> assigned =
-                TopicNames.named(node.metadata(), member.assignment(), (topic, numbers) -> new TopicPartitions()
+        List<TopicPartitions> assigned = TopicNames.named(
+                node.metadata(),
+                member.assignment(),
+                (topic, numbers) -> new TopicPartitions()
                         .setTopicId(TopicNames.kafka(topic.id()))
                         .setTopicName(topic.name())
                         .setPartitions(numbers));

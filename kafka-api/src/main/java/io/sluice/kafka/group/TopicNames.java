@@ -35,8 +35,10 @@ final class TopicNames {
     static <T> List<T> named(
             MetadataImage image, PartitionSet partitions, BiFunction<TopicInfo, List<Integer>, T> convert) {
         List<T> topics = new ArrayList<>();
-        partitions.byTopic().forEach((id, numbers) -> image.topic(id)
-                .ifPresent(topic -> topics.add(convert.apply(topic, numbers))));
+        partitions
+                .byTopic()
+                .forEach(
+                        (id, numbers) -> image.topic(id).ifPresent(topic -> topics.add(convert.apply(topic, numbers))));
         return topics;
     }
 

@@ -39,8 +39,11 @@ record AlterClientQuotasHandler(Node node)
         List<QuotaChange> changes = new ArrayList<>();
         for (var entry : request.entries()) {
             var result = new EntryData().setErrorMessage(null);
-            entry.entity().forEach(part -> result.entity()
-                    .add(new EntityData().setEntityType(part.entityType()).setEntityName(part.entityName())));
+            entry.entity()
+                    .forEach(part -> result.entity()
+                            .add(new EntityData()
+                                    .setEntityType(part.entityType())
+                                    .setEntityName(part.entityName())));
             try {
                 QuotaEntity entity = entity(result.entity());
                 EntryData earlier = results.putIfAbsent(entity, result);

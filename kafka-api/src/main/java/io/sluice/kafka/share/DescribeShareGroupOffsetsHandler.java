@@ -130,10 +130,12 @@ record DescribeShareGroupOffsetsHandler(Node node)
     private static List<DescribeShareGroupOffsetsRequestTopic> allTopics(
             PartitionSet initialized, MetadataImage image) {
         List<DescribeShareGroupOffsetsRequestTopic> topics = new ArrayList<>();
-        initialized.byTopic().forEach((id, partitions) -> image.topic(id)
-                .ifPresent(topic -> topics.add(new DescribeShareGroupOffsetsRequestTopic()
-                        .setTopicName(topic.name())
-                        .setPartitions(partitions))));
+        initialized
+                .byTopic()
+                .forEach((id, partitions) -> image.topic(id)
+                        .ifPresent(topic -> topics.add(new DescribeShareGroupOffsetsRequestTopic()
+                                .setTopicName(topic.name())
+                                .setPartitions(partitions))));
         return topics;
     }
 

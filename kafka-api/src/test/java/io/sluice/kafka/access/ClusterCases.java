@@ -73,11 +73,14 @@ final class ClusterCases {
 
     static List<Case> all() {
         List<Case> all = new ArrayList<>(List.of(
-                Case.of(ApiRule.API_VERSIONS, scene -> new ApiVersionsRequestData()
-                        .setClientSoftwareName("test")
-                        .setClientSoftwareVersion("1")),
-                Case.of(ApiRule.DESCRIBE_CLUSTER, scene -> new DescribeClusterRequestData()
-                        .setIncludeClusterAuthorizedOperations(true)),
+                Case.of(
+                        ApiRule.API_VERSIONS,
+                        scene -> new ApiVersionsRequestData()
+                                .setClientSoftwareName("test")
+                                .setClientSoftwareVersion("1")),
+                Case.of(
+                        ApiRule.DESCRIBE_CLUSTER,
+                        scene -> new DescribeClusterRequestData().setIncludeClusterAuthorizedOperations(true)),
                 Case.of(ApiRule.DESCRIBE_ACLS, scene -> describeAcls()),
                 Case.of(ApiRule.CREATE_ACLS, ClusterCases::createAcl),
                 Case.of(ApiRule.DELETE_ACLS, ClusterCases::deleteAcls),
@@ -185,9 +188,10 @@ final class ClusterCases {
 
     private static ApiMessage elect(Scene scene) {
         var request = new ElectLeadersRequestData();
-        request.topicPartitions().addAll(scene.topics(name -> new ElectLeadersRequestData.TopicPartitions()
-                .setTopic(name)
-                .setPartitions(List.of(0))));
+        request.topicPartitions()
+                .addAll(scene.topics(name -> new ElectLeadersRequestData.TopicPartitions()
+                        .setTopic(name)
+                        .setPartitions(List.of(0))));
         return request;
     }
 

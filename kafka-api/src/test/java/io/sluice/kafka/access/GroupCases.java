@@ -57,14 +57,18 @@ final class GroupCases {
                         .needing(Need.onCluster(DESCRIBE))
                         .filtered(),
                 Case.of(ApiRule.JOIN_GROUP, GroupCases::join),
-                Case.of(ApiRule.HEARTBEAT, scene -> new HeartbeatRequestData()
-                        .setGroupId(Scene.GROUP)
-                        .setMemberId("m")),
+                Case.of(
+                        ApiRule.HEARTBEAT,
+                        scene -> new HeartbeatRequestData()
+                                .setGroupId(Scene.GROUP)
+                                .setMemberId("m")),
                 Case.of(ApiRule.LEAVE_GROUP, GroupCases::leave),
                 Case.of(ApiRule.SYNC_GROUP, GroupCases::sync),
                 Case.of(ApiRule.DESCRIBE_GROUPS, GROUP, GroupCases::describe),
-                Case.of(ApiRule.DELETE_GROUPS, GROUP, scene -> new DeleteGroupsRequestData()
-                        .setGroupsNames(scene.spare("group"))),
+                Case.of(
+                        ApiRule.DELETE_GROUPS,
+                        GROUP,
+                        scene -> new DeleteGroupsRequestData().setGroupsNames(scene.spare("group"))),
                 Case.of(ApiRule.OFFSET_DELETE, TOPIC, GroupCases::deleteOffsets),
                 Case.of(ApiRule.CONSUMER_GROUP_HEARTBEAT, TOPIC, scene -> heartbeat(scene.newName(), scene.topics())),
                 Case.of(ApiRule.CONSUMER_GROUP_DESCRIBE, GROUP, GroupCases::describeConsumers));

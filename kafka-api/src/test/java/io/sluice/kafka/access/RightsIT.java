@@ -162,8 +162,9 @@ class RightsIT {
     }
 
     private static void each(Kind kind, BiConsumer<Row, Answer> check) {
-        Assertions.assertAll(
-                RightsTable.ROWS.stream().filter(row -> row.kind() == kind).map(row -> () -> {
+        Assertions.assertAll(RightsTable.ROWS.stream()
+                .filter(row -> row.kind() == kind)
+                .map(row -> () -> {
                     Answer answer = table.answers().get(row);
                     Assertions.assertDoesNotThrow(() -> check.accept(row, answer), () -> row + ": " + answer.text());
                 }));

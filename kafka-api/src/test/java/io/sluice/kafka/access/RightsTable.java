@@ -83,13 +83,12 @@ record RightsTable(Map<Row, Answer> answers, List<Answer> before, List<Answer> a
         }
 
         Answer send(BrokerFixture broker) {
-            List<String> owners =
-                    switch (kind) {
-                        case HIDDEN -> List.of(Scene.HIDDEN);
-                        case MISSING -> List.of(Scene.MISSING);
-                        case MIXED -> List.of(Scene.HIDDEN, Scene.OWN);
-                        default -> List.of(Scene.OWN);
-                    };
+            List<String> owners = switch (kind) {
+                case HIDDEN -> List.of(Scene.HIDDEN);
+                case MISSING -> List.of(Scene.MISSING);
+                case MIXED -> List.of(Scene.HIDDEN, Scene.OWN);
+                default -> List.of(Scene.OWN);
+            };
             return broker.answer(new Scene(broker, account(), version, owners, isPermitted()), use.request());
         }
 
@@ -101,12 +100,11 @@ record RightsTable(Map<Row, Answer> answers, List<Answer> before, List<Answer> a
 
     private static Stream<Row> rows(Case use, int version) {
         return Stream.of(Kind.values()).flatMap(kind -> {
-            int count =
-                    switch (kind) {
-                        case LACKING, DENIED -> use.needs().size();
-                        case HIDDEN, MISSING, MIXED -> use.items() == null ? 0 : 1;
-                        case EXACT, ROOT -> 1;
-                    };
+            int count = switch (kind) {
+                case LACKING, DENIED -> use.needs().size();
+                case HIDDEN, MISSING, MIXED -> use.items() == null ? 0 : 1;
+                case EXACT, ROOT -> 1;
+            };
             return IntStream.range(0, count).mapToObj(need -> new Row(use, version, kind, need));
         });
     }

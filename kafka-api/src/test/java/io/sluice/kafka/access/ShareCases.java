@@ -111,9 +111,10 @@ final class ShareCases {
         var request = new AlterShareGroupOffsetsRequestData().setGroupId(EMPTY);
         var partitions =
                 List.of(new AlterShareGroupOffsetsRequestPartition().setStartOffset(scene.permitted() ? 1 : 0));
-        request.topics().addAll(scene.topics(name -> new AlterShareGroupOffsetsRequestTopic()
-                .setTopicName(name)
-                .setPartitions(partitions)));
+        request.topics()
+                .addAll(scene.topics(name -> new AlterShareGroupOffsetsRequestTopic()
+                        .setTopicName(name)
+                        .setPartitions(partitions)));
         return request;
     }
 

@@ -23,11 +23,14 @@ final class StreamsCases {
                 heartbeat("sources", scene -> stateless().setSourceTopics(scene.topics())),
                 heartbeat(
                         "repartition sinks", scene -> stateless(Scene.TOPIC).setRepartitionSinkTopics(scene.topics())),
-                heartbeat("repartition sources", scene -> stateless()
-                        .setRepartitionSourceTopics(
-                                scene.topics(name -> topic(name).setPartitions(1)))),
-                heartbeat("changelogs", scene -> stateless(Scene.TOPIC)
-                        .setStateChangelogTopics(scene.topics(StreamsJoins::topic))),
+                heartbeat(
+                        "repartition sources",
+                        scene -> stateless()
+                                .setRepartitionSourceTopics(
+                                        scene.topics(name -> topic(name).setPartitions(1)))),
+                heartbeat(
+                        "changelogs",
+                        scene -> stateless(Scene.TOPIC).setStateChangelogTopics(scene.topics(StreamsJoins::topic))),
                 Case.of(ApiRule.STREAMS_GROUP_DESCRIBE, GROUP, StreamsCases::describe));
     }
 

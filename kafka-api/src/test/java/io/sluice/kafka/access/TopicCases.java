@@ -107,17 +107,19 @@ final class TopicCases {
 
     private static ApiMessage fetch(Scene scene) {
         var partitions = List.of(new FetchRequestData.FetchPartition().setPartitionMaxBytes(1000));
-        return new FetchRequestData().setTopics(scene.topics(name -> new FetchTopic()
-                .setTopic(name)
-                .setTopicId(scene.id(name))
-                .setPartitions(partitions)));
+        return new FetchRequestData()
+                .setTopics(scene.topics(name -> new FetchTopic()
+                        .setTopic(name)
+                        .setTopicId(scene.id(name))
+                        .setPartitions(partitions)));
     }
 
     private static ApiMessage listOffsets(Scene scene) {
         var partitions = List.of(new ListOffsetsPartition().setTimestamp(-1));
-        return new ListOffsetsRequestData().setReplicaId(-1).setTopics(scene.topics(name -> new ListOffsetsTopic()
-                .setName(name)
-                .setPartitions(partitions)));
+        return new ListOffsetsRequestData()
+                .setReplicaId(-1)
+                .setTopics(scene.topics(
+                        name -> new ListOffsetsTopic().setName(name).setPartitions(partitions)));
     }
 
     private static MetadataRequestData metadata(Scene scene, List<String> names) {

@@ -46,8 +46,9 @@ final class TransactionCases {
                         .named("with topics")
                         .needing(new Need(DESCRIBE, TRANSACTIONAL_ID), new Need(DESCRIBE, TOPIC))
                         .filtered(),
-                Case.of(ApiRule.FIND_COORDINATOR, scene -> GroupCases.find(scene, "txn")
-                                .setKeyType((byte) 1))
+                Case.of(
+                                ApiRule.FIND_COORDINATOR,
+                                scene -> GroupCases.find(scene, "txn").setKeyType((byte) 1))
                         .named("of a transaction")
                         .needing(new Need(DESCRIBE, TRANSACTIONAL_ID))
                         .from(1),
@@ -67,14 +68,18 @@ final class TransactionCases {
                 Case.of(ApiRule.ADD_PARTITIONS_TO_TXN, scene -> addPartitionsAsBroker())
                         .needing(Need.onCluster(CLUSTER_ACTION))
                         .from(4),
-                Case.of(ApiRule.ADD_OFFSETS_TO_TXN, scene -> new AddOffsetsToTxnRequestData()
-                        .setTransactionalId(Scene.TRANSACTION)
-                        .setProducerId(PRODUCER)
-                        .setGroupId(Scene.GROUP)),
+                Case.of(
+                        ApiRule.ADD_OFFSETS_TO_TXN,
+                        scene -> new AddOffsetsToTxnRequestData()
+                                .setTransactionalId(Scene.TRANSACTION)
+                                .setProducerId(PRODUCER)
+                                .setGroupId(Scene.GROUP)),
                 Case.of(ApiRule.TXN_OFFSET_COMMIT, TOPIC, TransactionCases::commitOffsets),
-                Case.of(ApiRule.END_TXN, scene -> new EndTxnRequestData()
-                        .setTransactionalId(Scene.TRANSACTION)
-                        .setProducerId(PRODUCER)),
+                Case.of(
+                        ApiRule.END_TXN,
+                        scene -> new EndTxnRequestData()
+                                .setTransactionalId(Scene.TRANSACTION)
+                                .setProducerId(PRODUCER)),
                 Case.of(ApiRule.WRITE_TXN_MARKERS, TransactionCases::writeMarkers),
                 Case.of(ApiRule.WRITE_TXN_MARKERS, TransactionCases::writeMarkers)
                         .named("as a broker")

@@ -242,8 +242,9 @@ class AdminIT {
         create(topic("wide", 1000));
 
         // Then
-        assertThat(describe("wide").partitions()).hasSize(1000).allSatisfy(partition -> assertThat(partition.leader())
-                .isNotNull());
+        assertThat(describe("wide").partitions())
+                .hasSize(1000)
+                .allSatisfy(partition -> assertThat(partition.leader()).isNotNull());
         admin.deleteTopics(List.of("wide")).all().get();
         assertThat(admin.listTopics().names().get()).doesNotContain("wide");
     }
@@ -454,10 +455,11 @@ class AdminIT {
     void theBrokersOwnTopicStays() throws Exception {
         // Given
         admin.describeConsumerGroups(List.of("somebody")).describedGroups().get("somebody");
-        await().atMost(Duration.ofSeconds(90)).until(() -> admin.listTopics(new ListTopicsOptions().listInternal(true))
-                .names()
-                .get()
-                .contains("__consumer_offsets"));
+        await().atMost(Duration.ofSeconds(90))
+                .until(() -> admin.listTopics(new ListTopicsOptions().listInternal(true))
+                        .names()
+                        .get()
+                        .contains("__consumer_offsets"));
 
         // Then
         assertThat(describe("__consumer_offsets").isInternal()).isTrue();

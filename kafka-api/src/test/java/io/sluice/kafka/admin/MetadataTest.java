@@ -150,8 +150,9 @@ class MetadataTest {
 
         // Then
         assertThat(only(response).errorCode()).isZero();
-        assertThat(only(response).partitions()).hasSize(4).allSatisfy(partition -> assertThat(partition.leaderId())
-                .isEqualTo(FakeNode.ID));
+        assertThat(only(response).partitions())
+                .hasSize(4)
+                .allSatisfy(partition -> assertThat(partition.leaderId()).isEqualTo(FakeNode.ID));
     }
 
     @Test

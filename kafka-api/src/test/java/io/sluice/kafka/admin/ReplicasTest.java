@@ -136,21 +136,25 @@ class ReplicasTest {
                 new ListPartitionReassignmentsTopics().setName("nobody").setPartitionIndexes(List.of(0))));
 
         // Then
-        assertThat(all.topics()).singleElement().satisfies(topic -> assertThat(topic.partitions())
-                .containsExactly(
-                        new OngoingPartitionReassignment()
-                                .setPartitionIndex(1)
-                                .setReplicas(List.of(1, 2, 3, 4))
-                                .setAddingReplicas(List.of(3, 4))
-                                .setRemovingReplicas(List.of(2)),
-                        new OngoingPartitionReassignment()
-                                .setPartitionIndex(2)
-                                .setReplicas(List.of(3, 4, 1))
-                                .setAddingReplicas(List.of())
-                                .setRemovingReplicas(List.of(1))));
-        assertThat(some.topics()).singleElement().satisfies(topic -> assertThat(topic.partitions())
-                .extracting(OngoingPartitionReassignment::partitionIndex)
-                .containsExactly(2));
+        assertThat(all.topics())
+                .singleElement()
+                .satisfies(topic -> assertThat(topic.partitions())
+                        .containsExactly(
+                                new OngoingPartitionReassignment()
+                                        .setPartitionIndex(1)
+                                        .setReplicas(List.of(1, 2, 3, 4))
+                                        .setAddingReplicas(List.of(3, 4))
+                                        .setRemovingReplicas(List.of(2)),
+                                new OngoingPartitionReassignment()
+                                        .setPartitionIndex(2)
+                                        .setReplicas(List.of(3, 4, 1))
+                                        .setAddingReplicas(List.of())
+                                        .setRemovingReplicas(List.of(1))));
+        assertThat(some.topics())
+                .singleElement()
+                .satisfies(topic -> assertThat(topic.partitions())
+                        .extracting(OngoingPartitionReassignment::partitionIndex)
+                        .containsExactly(2));
     }
 
     @Test

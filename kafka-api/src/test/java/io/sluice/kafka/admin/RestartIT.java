@@ -63,8 +63,9 @@ class RestartIT {
             TopicDescription after =
                     admin.describeTopics(List.of("kept")).allTopicNames().get().get("kept");
             assertThat(after.topicId()).isEqualTo(before.topicId());
-            assertThat(after.partitions()).hasSize(3).allSatisfy(partition -> assertThat(partition.leader())
-                    .isNotNull());
+            assertThat(after.partitions())
+                    .hasSize(3)
+                    .allSatisfy(partition -> assertThat(partition.leader()).isNotNull());
             assertThat(admin.listTopics().names().get()).containsExactly("kept");
             ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, "kept");
             var config = admin.describeConfigs(List.of(topic)).all().get().get(topic);

@@ -111,10 +111,11 @@ class ThreeNodesIT {
         restarted.stop();
 
         // Then
-        Awaitility.await("others lead").atMost(SOON).untilAsserted(() -> assertThat(
-                        cluster.describe("orders").partitions())
-                .allMatch(partition ->
-                        partition.leader() != null && partition.leader().id() != 2));
+        Awaitility.await("others lead")
+                .atMost(SOON)
+                .untilAsserted(() -> assertThat(cluster.describe("orders").partitions())
+                        .allMatch(partition ->
+                                partition.leader() != null && partition.leader().id() != 2));
 
         // When
         restarted.start();
@@ -175,18 +176,19 @@ class ThreeNodesIT {
         // When, then
         TopicPartition partition = new TopicPartition("orders", 0);
         try (Admin admin = cluster.admin()) {
-            Awaitility.await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(
-                            admin.describeLogDirs(List.of(1, 2, 3))
+            Awaitility.await()
+                    .atMost(Duration.ofSeconds(60))
+                    .untilAsserted(() -> assertThat(admin.describeLogDirs(List.of(1, 2, 3))
                                     .allDescriptions()
                                     .get())
-                    .hasSize(3)
-                    .allSatisfy((broker, folders) -> assertThat(folders.values())
-                            .singleElement()
-                            .satisfies(directory -> assertThat(
-                                            directory.replicaInfos().get(partition))
-                                    .isNotNull()
-                                    .satisfies(replica ->
-                                            assertThat(replica.size()).isBetween(500_000L, 501_000L)))));
+                            .hasSize(3)
+                            .allSatisfy((broker, folders) -> assertThat(folders.values())
+                                    .singleElement()
+                                    .satisfies(directory -> assertThat(
+                                                    directory.replicaInfos().get(partition))
+                                            .isNotNull()
+                                            .satisfies(replica ->
+                                                    assertThat(replica.size()).isBetween(500_000L, 501_000L)))));
             for (Member member : cluster.members()) {
                 UUID id = member.node().metadata().topic("orders").orElseThrow().id();
                 assertThat(member.node().storedBytes("orders", id, 0).orElseThrow())
@@ -248,8 +250,9 @@ class ThreeNodesIT {
         assertThat(left.metric("sluice.cluster.majority")).isEqualTo(1);
         assertThat(left.metric("sluice.node.ready")).isEqualTo(1);
         assertThat(left.metric("sluice.partitions.leaderless")).isZero();
-        Awaitility.await().untilAsserted(() -> assertThat(left.metric("sluice.partitions.under.replicated"))
-                .isZero());
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(left.metric("sluice.partitions.under.replicated"))
+                        .isZero());
 
         // When
         cluster.member(2).stop();

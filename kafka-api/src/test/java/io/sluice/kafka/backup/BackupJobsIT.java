@@ -360,8 +360,9 @@ class BackupJobsIT {
         assertThatThrownBy(request::join)
                 .cause()
                 .hasMessageContaining(text)
-                .isInstanceOfSatisfying(BackupException.class, refusal -> assertThat(refusal.reason())
-                        .isEqualTo(reason));
+                .isInstanceOfSatisfying(
+                        BackupException.class,
+                        refusal -> assertThat(refusal.reason()).isEqualTo(reason));
     }
 
     private void awaitNoPins() {

@@ -234,8 +234,10 @@ final class AdminScenarios {
         String allowed = group.own("allowed");
         String first = group.own("first");
         deny(group, AclOperation.CREATE, ResourceType.TOPIC, first);
-        group.another().member("a", stateful("one", topic(first, 0))).join().beatUntil(a -> a.statuses()
-                .isEmpty());
+        group.another()
+                .member("a", stateful("one", topic(first, 0)))
+                .join()
+                .beatUntil(a -> a.statuses().isEmpty());
         // The other scenarios go on creating topics, because everyone may create a topic that has no ACL.
         deny(group, AclOperation.CREATE, ResourceType.CLUSTER, "kafka-cluster");
         deny(group, AclOperation.CREATE, ResourceType.TOPIC, denied);

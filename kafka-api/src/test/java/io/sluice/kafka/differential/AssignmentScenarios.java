@@ -139,10 +139,14 @@ final class AssignmentScenarios {
         Member c = group.uncompared(group.member("c", stateful("four"))::join);
         List<Member> all = group.uncompared(() -> Member.settle(a, b, c));
         all.forEach(member -> group.same(member.id, Member.names(member.active)));
-        group.differs("A task with a standby moves", "[b]", "[a]", () -> all.stream()
-                .filter(member -> Member.names(member.standby).contains("0_3"))
-                .map(member -> member.id)
-                .toList());
+        group.differs(
+                "A task with a standby moves",
+                "[b]",
+                "[a]",
+                () -> all.stream()
+                        .filter(member -> Member.names(member.standby).contains("0_3"))
+                        .map(member -> member.id)
+                        .toList());
     }
 
     @Scenario

@@ -257,8 +257,11 @@ final class HeartbeatScenarios {
     static void shutdownByAnUnknownMember(Group group) {
         Member a = group.member("a", stateful("one")).join();
         a.trySend(a.request().setMemberId("stranger").setMemberEpoch(-1).setShutdownApplication(true));
-        group.differs("An unknown member leaves and asks for a shutdown", "[SHUTDOWN_APPLICATION]", "[]", () -> a.beat()
-                .statuses());
+        group.differs(
+                "An unknown member leaves and asks for a shutdown",
+                "[SHUTDOWN_APPLICATION]",
+                "[]",
+                () -> a.beat().statuses());
     }
 
     @Scenario

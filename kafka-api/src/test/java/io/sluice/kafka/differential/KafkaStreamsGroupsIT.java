@@ -99,8 +99,9 @@ class KafkaStreamsGroupsIT {
         assertThat(sluice.answers)
                 .as("%s: Kafka's answers are expected", name)
                 .containsExactlyElementsOf(kafka.answers);
-        assertThat(kafka.differences).as("%s on Kafka", name).allMatch(known -> known.actual()
-                .equals(known.ofKafka()));
+        assertThat(kafka.differences)
+                .as("%s on Kafka", name)
+                .allMatch(known -> known.actual().equals(known.ofKafka()));
         assertThat(sluice.differences)
                 .as("%s on Sluice", name)
                 .allMatch(known -> known.actual().equals(known.ofSluice()))

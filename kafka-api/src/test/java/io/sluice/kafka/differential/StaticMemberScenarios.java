@@ -69,10 +69,11 @@ final class StaticMemberScenarios {
     static void aRestartAfterAShutdown(Group group) {
         Member a = instance(group, "a").join();
         close(a.send(a.request().setShutdownApplication(true)));
-        group.differs("All static members restart after a shutdown", "[SHUTDOWN_APPLICATION]", "[]", () -> instance(
-                        group, "a2")
-                .join()
-                .statuses());
+        group.differs(
+                "All static members restart after a shutdown",
+                "[SHUTDOWN_APPLICATION]",
+                "[]",
+                () -> instance(group, "a2").join().statuses());
     }
 
     @Scenario

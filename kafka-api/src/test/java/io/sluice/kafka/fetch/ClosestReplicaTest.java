@@ -61,9 +61,10 @@ class ClosestReplicaTest {
     @AfterEach
     void stop() throws Exception {
         client.close();
-        Awaitility.await().untilAsserted(() -> assertThat(partition.openSlices)
-                .as("slices not released")
-                .hasValue(0));
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(partition.openSlices)
+                        .as("slices not released")
+                        .hasValue(0));
         broker.close();
     }
 

@@ -56,9 +56,10 @@ abstract class FetchRig {
     void stop() throws Exception {
         client.close();
         for (FakePartition partition : partitions) {
-            Awaitility.await().untilAsserted(() -> assertThat(partition.openSlices)
-                    .as("slices not released")
-                    .hasValue(0));
+            Awaitility.await()
+                    .untilAsserted(() -> assertThat(partition.openSlices)
+                            .as("slices not released")
+                            .hasValue(0));
         }
         broker.close();
     }

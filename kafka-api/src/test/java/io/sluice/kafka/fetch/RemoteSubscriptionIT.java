@@ -76,11 +76,12 @@ class RemoteSubscriptionIT {
 
     private void receive(SubscriptionEvent event) {
         if (event instanceof SubscriptionEvent.Records records) {
-            records.records().forEach(record -> received.computeIfAbsent(
-                            records.partition(), partition -> new CopyOnWriteArrayList<>())
-                    .add(StandardCharsets.UTF_8
-                            .decode(record.value().duplicate())
-                            .toString()));
+            records.records()
+                    .forEach(record -> received.computeIfAbsent(
+                                    records.partition(), partition -> new CopyOnWriteArrayList<>())
+                            .add(StandardCharsets.UTF_8
+                                    .decode(record.value().duplicate())
+                                    .toString()));
         }
     }
 
@@ -171,8 +172,9 @@ class RemoteSubscriptionIT {
         // Then
         assertReceived(6, ROUND);
         assertThat(cluster.member(2).metric("sluice.remote.bytes")).isPositive();
-        Awaitility.await().untilAsserted(() -> assertThat(cluster.member(2).metric("sluice.remote.waiting"))
-                .isEqualTo((double) elsewhere));
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(cluster.member(2).metric("sluice.remote.waiting"))
+                        .isEqualTo((double) elsewhere));
 
         // And another one of the same node begins at a time, and where the first one is
         Positions now = Positions.parse("orders:0=500,1=500,2=500,3=500,4=500,5=500");

@@ -62,11 +62,12 @@ class SubscriptionIT {
 
     private void receive(SubscriptionEvent event) {
         if (event instanceof SubscriptionEvent.Records records) {
-            records.records().forEach(record -> received.computeIfAbsent(
-                            records.partition(), partition -> new CopyOnWriteArrayList<>())
-                    .add(StandardCharsets.UTF_8
-                            .decode(record.value().duplicate())
-                            .toString()));
+            records.records()
+                    .forEach(record -> received.computeIfAbsent(
+                                    records.partition(), partition -> new CopyOnWriteArrayList<>())
+                            .add(StandardCharsets.UTF_8
+                                    .decode(record.value().duplicate())
+                                    .toString()));
         }
     }
 

@@ -149,10 +149,11 @@ class DefaultRetentionIT {
         restart();
 
         // Then
-        await().ignoreExceptions().untilAsserted(() -> assertThat(admin.listConsumerGroupOffsets("weekly")
-                        .partitionsToOffsetAndMetadata()
-                        .get())
-                .containsOnlyKeys(new TopicPartition("kept", 0)));
+        await().ignoreExceptions()
+                .untilAsserted(() -> assertThat(admin.listConsumerGroupOffsets("weekly")
+                                .partitionsToOffsetAndMetadata()
+                                .get())
+                        .containsOnlyKeys(new TopicPartition("kept", 0)));
     }
 
     private void restart() {

@@ -36,10 +36,11 @@ class GoneMemberIT {
                 RawClient first = broker.client()) {
             // Given a group of one
             Awaitility.await().atMost(90, TimeUnit.SECONDS).until(() -> hasCoordinator(first));
-            Awaitility.await().atMost(90, TimeUnit.SECONDS).untilAsserted(() -> assertThat(
-                            first.call(join(), new JoinGroupResponseData(), JOIN)
+            Awaitility.await()
+                    .atMost(90, TimeUnit.SECONDS)
+                    .untilAsserted(() -> assertThat(first.call(join(), new JoinGroupResponseData(), JOIN)
                                     .errorCode())
-                    .isEqualTo(ErrorCode.NONE.code()));
+                            .isEqualTo(ErrorCode.NONE.code()));
 
             // When a second one joins, which waits for the first, and goes away
             try (RawClient second = broker.client()) {
@@ -48,8 +49,9 @@ class GoneMemberIT {
             }
 
             // Then nothing is reserved for it, although its join is not answered
-            Awaitility.await().untilAsserted(() -> assertThat(broker.metric("sluice.kafka.request.memory.used"))
-                    .isZero());
+            Awaitility.await()
+                    .untilAsserted(() -> assertThat(broker.metric("sluice.kafka.request.memory.used"))
+                            .isZero());
         }
     }
 

@@ -324,17 +324,21 @@ class GroupApisTest {
     private static Map<Integer, String> offsets(OffsetFetchResponseData response, int version) {
         Map<Integer, String> offsets = new TreeMap<>();
         if (version >= 8) {
-            response.groups().get(0).topics().forEach(topic -> topic.partitions()
-                    .forEach(each -> offsets.put(
-                            each.partitionIndex(),
-                            each.committedOffset() + "/" + each.committedLeaderEpoch() + "/" + each.metadata() + "/"
-                                    + each.errorCode())));
+            response.groups()
+                    .get(0)
+                    .topics()
+                    .forEach(topic -> topic.partitions()
+                            .forEach(each -> offsets.put(
+                                    each.partitionIndex(),
+                                    each.committedOffset() + "/" + each.committedLeaderEpoch() + "/" + each.metadata()
+                                            + "/" + each.errorCode())));
         } else {
-            response.topics().forEach(topic -> topic.partitions()
-                    .forEach(each -> offsets.put(
-                            each.partitionIndex(),
-                            each.committedOffset() + "/" + each.committedLeaderEpoch() + "/" + each.metadata() + "/"
-                                    + each.errorCode())));
+            response.topics()
+                    .forEach(topic -> topic.partitions()
+                            .forEach(each -> offsets.put(
+                                    each.partitionIndex(),
+                                    each.committedOffset() + "/" + each.committedLeaderEpoch() + "/" + each.metadata()
+                                            + "/" + each.errorCode())));
         }
         return offsets;
     }

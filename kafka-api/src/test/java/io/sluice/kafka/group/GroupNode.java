@@ -33,9 +33,10 @@ final class GroupNode implements GroupCoordinators {
 
     GroupRequest<?> lastRequest;
     private final GroupMetrics metrics = new GroupMetrics();
-    private final GroupShard shard =
-            new GroupShard(GroupSettings.DEFAULTS.withInitialRebalanceDelayMs(0), metrics, () -> UUID.randomUUID()
-                    .toString());
+    private final GroupShard shard = new GroupShard(
+            GroupSettings.DEFAULTS.withInitialRebalanceDelayMs(0),
+            metrics,
+            () -> UUID.randomUUID().toString());
 
     GroupNode() {
         node.image.brokers.put(FakeNode.ID, new BrokerInfo(FakeNode.ID, "elsewhere", 1, null, 1));

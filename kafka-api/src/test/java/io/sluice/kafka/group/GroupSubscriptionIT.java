@@ -210,8 +210,9 @@ class GroupSubscriptionIT {
     void anOrdinaryConsumerIsAMemberLikeThem() throws Exception {
         // Given
         Reader reader = new Reader(3, false);
-        Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(reader.partitions())
-                .isEqualTo(PARTITIONS));
+        Awaitility.await()
+                .atMost(SOON)
+                .untilAsserted(() -> assertThat(reader.partitions()).isEqualTo(PARTITIONS));
         List<String> received = new CopyOnWriteArrayList<>();
 
         // When
@@ -236,8 +237,9 @@ class GroupSubscriptionIT {
         }
 
         // And when it has left, its partitions come back
-        Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(reader.partitions())
-                .isEqualTo(PARTITIONS));
+        Awaitility.await()
+                .atMost(SOON)
+                .untilAsserted(() -> assertThat(reader.partitions()).isEqualTo(PARTITIONS));
     }
 
     @Test
@@ -245,17 +247,19 @@ class GroupSubscriptionIT {
         // Given
         produce(0, 60);
         Reader reader = new Reader(1, true);
-        Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(reader.received)
-                .hasSize(60));
+        Awaitility.await()
+                .atMost(SOON)
+                .untilAsserted(() -> assertThat(reader.received).hasSize(60));
 
         // When
         reader.control.stop();
 
         // Then
-        Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(
-                        committed().values())
-                .hasSize(PARTITIONS)
-                .allSatisfy(offset -> assertThat(offset.offset()).isEqualTo(10)));
+        Awaitility.await()
+                .atMost(SOON)
+                .untilAsserted(() -> assertThat(committed().values())
+                        .hasSize(PARTITIONS)
+                        .allSatisfy(offset -> assertThat(offset.offset()).isEqualTo(10)));
         Positions end = reader.control.positions();
         assertThat(end.offsets().values())
                 .allSatisfy(offset -> assertThat(offset).isEqualTo(10L));

@@ -114,9 +114,10 @@ class QuotasIT {
                         Stream.concat(bad.stream(), Stream.of(good)).toList())
                 .values();
 
-        assertThat(bad).allSatisfy(change -> assertThatThrownBy(
-                        () -> results.get(change.entity()).get())
-                .hasCauseInstanceOf(InvalidRequestException.class));
+        assertThat(bad)
+                .allSatisfy(change -> assertThatThrownBy(
+                                () -> results.get(change.entity()).get())
+                        .hasCauseInstanceOf(InvalidRequestException.class));
         assertThat(describe(ClientQuotaFilter.all())).containsOnlyKeys(good.entity());
     }
 

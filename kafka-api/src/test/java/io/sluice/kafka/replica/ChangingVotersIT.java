@@ -63,7 +63,8 @@ class ChangingVotersIT {
     }
 
     private static void awaitVoters(Cluster cluster, Integer... ids) {
-        Awaitility.await().untilAsserted(() -> assertThat(cluster.nodes())
-                .allSatisfy(node -> assertThat(node.voters()).containsExactly(ids)));
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(cluster.nodes())
+                        .allSatisfy(node -> assertThat(node.voters()).containsExactly(ids)));
     }
 }

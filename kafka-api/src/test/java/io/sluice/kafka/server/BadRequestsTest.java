@@ -62,8 +62,9 @@ class BadRequestsTest {
         }
         assertThat(log.list).hasSize(1);
         assertThat(log.list.get(0).getFormattedMessage()).contains(reason).contains("127.0.0.1");
-        Awaitility.await().untilAsserted(() -> assertThat(broker.metric("sluice.kafka.request.memory.used"))
-                .isZero());
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(broker.metric("sluice.kafka.request.memory.used"))
+                        .isZero());
     }
 
     private static ByteBuffer bytes(Object... values) {
@@ -170,8 +171,9 @@ class BadRequestsTest {
         }
 
         // And when they have gone there is room again
-        Awaitility.await().untilAsserted(() -> assertThat(broker.metric("sluice.kafka.connections"))
-                .isZero());
+        Awaitility.await()
+                .untilAsserted(() ->
+                        assertThat(broker.metric("sluice.kafka.connections")).isZero());
         try (RawClient again = broker.client()) {
             again.call(new ApiVersionsRequestData(), new ApiVersionsResponseData(), (short) 0);
         }

@@ -136,10 +136,11 @@ class FuzzIT {
         assertThat(answered).hasPositiveValue();
         assertThat(closed).hasPositiveValue();
         assertThat(clean).hasValueGreaterThan(10);
-        Awaitility.await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(
-                        broker.metric("sluice.kafka.request.memory.used"))
-                .as("request memory that was not given back; seed %d", seed)
-                .isZero());
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(broker.metric("sluice.kafka.request.memory.used"))
+                        .as("request memory that was not given back; seed %d", seed)
+                        .isZero());
     }
 
     private List<Short> served() throws IOException {

@@ -57,9 +57,10 @@ class TransportIT {
 
             // Then
             assertThat(read).usingElementComparator(java.util.Arrays::compare).isEqualTo(sent);
-            Awaitility.await().untilAsserted(() -> assertThat(cluster.member(1).metric("sluice.kafka.connections"))
-                    .as("connections that clients have closed")
-                    .isZero());
+            Awaitility.await()
+                    .untilAsserted(() -> assertThat(cluster.member(1).metric("sluice.kafka.connections"))
+                            .as("connections that clients have closed")
+                            .isZero());
         }
     }
 

@@ -153,9 +153,10 @@ class WorkersTest {
     }
 
     private static FetchRequestData fetch(int partitions) {
-        var topic = new FetchTopic().setTopic("orders").setPartitions(list(partitions, i -> new FetchPartition()
-                .setPartition(i)
-                .setPartitionMaxBytes(1 << 20)));
+        var topic = new FetchTopic()
+                .setTopic("orders")
+                .setPartitions(list(
+                        partitions, i -> new FetchPartition().setPartition(i).setPartitionMaxBytes(1 << 20)));
         return new FetchRequestData().setSessionEpoch(0).setMinBytes(1).setTopics(List.of(topic));
     }
 

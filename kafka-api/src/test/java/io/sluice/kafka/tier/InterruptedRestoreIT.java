@@ -71,10 +71,11 @@ class InterruptedRestoreIT {
 
             // Then every partition has its record
             IntStream.range(0, PARTITIONS)
-                    .forEach(partition -> await("partition " + partition).until(() -> cluster.nodes().stream()
-                            .map(node -> node.leader(topic, partition))
-                            .anyMatch(leader ->
-                                    leader != null && leader.view().highWatermark() == OffsetJumps.SIZE + 1)));
+                    .forEach(partition -> await("partition " + partition)
+                            .until(() -> cluster.nodes().stream()
+                                    .map(node -> node.leader(topic, partition))
+                                    .anyMatch(leader ->
+                                            leader != null && leader.view().highWatermark() == OffsetJumps.SIZE + 1)));
         }
     }
 

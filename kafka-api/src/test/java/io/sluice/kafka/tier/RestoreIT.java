@@ -209,9 +209,11 @@ class RestoreIT {
     private static void writeAndUpload(Cluster cluster, int from, int to) throws Exception {
         write(cluster, from, to);
         UUID id = cluster.member(1).node().metadata().topic(TOPIC).orElseThrow().id();
-        await("the upload").until(() -> cluster.nodes().stream()
-                .map(node -> node.leader(id, 0))
-                .anyMatch(leader -> leader != null && leader.view().tier().endOffset() % OffsetJumps.SIZE == to));
+        await("the upload")
+                .until(() -> cluster.nodes().stream()
+                        .map(node -> node.leader(id, 0))
+                        .anyMatch(
+                                leader -> leader != null && leader.view().tier().endOffset() % OffsetJumps.SIZE == to));
     }
 
     private static void stopUploads(Cluster cluster, boolean stop) throws Exception {

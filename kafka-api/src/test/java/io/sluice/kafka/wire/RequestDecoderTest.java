@@ -75,8 +75,9 @@ class RequestDecoderTest {
 
         assertThat(assignments.find(9_999).partitionIndex()).isEqualTo(9_999);
         // The budget models a table of this size.
-        assertThat((Object) assignments).extracting("elements").satisfies(table -> assertThat(((Object[]) table).length)
-                .isEqualTo(80_001));
+        assertThat((Object) assignments)
+                .extracting("elements")
+                .satisfies(table -> assertThat(((Object[]) table).length).isEqualTo(80_001));
     }
 
     @Test

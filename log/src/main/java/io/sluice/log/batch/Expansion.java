@@ -42,14 +42,13 @@ public final class Expansion {
     public static int bound(Compression codec, ByteBuffer compressed, int limit) {
         ByteBuffer in = compressed.slice();
         try {
-            long bytes =
-                    switch (codec) {
-                        case NONE -> in.remaining();
-                        case GZIP -> in.remaining() * DEFLATE_RATIO_MAX;
-                        case SNAPPY -> snappy(in, limit);
-                        case LZ4 -> lz4(in, limit);
-                        case ZSTD -> zstd(in.order(ByteOrder.LITTLE_ENDIAN), limit);
-                    };
+            long bytes = switch (codec) {
+                case NONE -> in.remaining();
+                case GZIP -> in.remaining() * DEFLATE_RATIO_MAX;
+                case SNAPPY -> snappy(in, limit);
+                case LZ4 -> lz4(in, limit);
+                case ZSTD -> zstd(in.order(ByteOrder.LITTLE_ENDIAN), limit);
+            };
             return bytes <= limit ? (int) bytes : UNBOUNDED;
         } catch (CorruptBatchException | BufferUnderflowException | IllegalArgumentException malformed) {
             return UNBOUNDED;

@@ -47,9 +47,10 @@ final class JournalFiles {
         Map<String, Redo> logs = new HashMap<>();
         JournalFile previous = null;
         for (JournalFile file : found) {
-            boolean intact = file.open().scan((group, position) -> Group.entries(group)
-                    .forEach(entry -> logs.computeIfAbsent(entry.folder(), name -> new Redo())
-                            .add(entry, file, position)));
+            boolean intact = file.open()
+                    .scan((group, position) -> Group.entries(group)
+                            .forEach(entry -> logs.computeIfAbsent(entry.folder(), name -> new Redo())
+                                    .add(entry, file, position)));
             if (!intact) {
                 foundDamaged(file, List.of(file));
             } else if (previous != null

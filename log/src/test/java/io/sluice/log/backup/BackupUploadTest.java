@@ -127,8 +127,9 @@ class BackupUploadTest {
         }
 
         assertThatThrownBy(() -> backups.save(source.pin()))
-                .isInstanceOfSatisfying(LogCorruptException.class, damage -> assertThat(second)
-                        .hasFileName(SegmentFiles.log(damage.offset())));
+                .isInstanceOfSatisfying(
+                        LogCorruptException.class,
+                        damage -> assertThat(second).hasFileName(SegmentFiles.log(damage.offset())));
     }
 
     @Test
@@ -150,9 +151,10 @@ class BackupUploadTest {
         PartitionBackup backup = backups.save(
                 new SourceLog(config).append("password", "swordfish").pin());
 
-        assertThat(backups.store.keys()).hasSize(2).noneMatch(key -> UTF_8.decode(backups.store.peek(key))
-                .toString()
-                .contains("swordfish"));
+        assertThat(backups.store.keys())
+                .hasSize(2)
+                .noneMatch(
+                        key -> UTF_8.decode(backups.store.peek(key)).toString().contains("swordfish"));
         for (BackupKey wrong : Arrays.asList(null, OTHER_KEY)) {
             assertThatThrownBy(() -> new BackupReader(backups.store, backup, wrong).verify(BackupProgress.NONE))
                     .isInstanceOf(BackupKey.WrongKeyException.class)

@@ -137,9 +137,12 @@ final class CompactedLog {
         long next = view.logStartOffset();
         while (next < view.logEndOffset()) {
             long before = next;
-            next = read(view, next, (offset, record) -> assertThat(seen.put(offset, record))
-                    .as("offset %d once", offset)
-                    .isNull());
+            next = read(
+                    view,
+                    next,
+                    (offset, record) -> assertThat(seen.put(offset, record))
+                            .as("offset %d once", offset)
+                            .isNull());
             if (next == before) {
                 break;
             }

@@ -139,8 +139,9 @@ class LogDumpTest {
         // Then
         assertThat(entries).hasSize(BATCHES);
         assertThat(entries.get(BATCHES - 1))
-                .isInstanceOfSatisfying(DamageEntry.class, damage -> assertThat(damage.atTheEnd())
-                        .isTrue());
+                .isInstanceOfSatisfying(
+                        DamageEntry.class,
+                        damage -> assertThat(damage.atTheEnd()).isTrue());
     }
 
     @Test

@@ -138,18 +138,23 @@ class ProducerStatesPropertyTest {
             long firstOffset = batch.lastOffset() - (batch.lastSequence() - batch.firstSequence());
             assertThat(verdict).as(where).isEqualTo(new Verdict.Duplicate(firstOffset, batch.lastOffset(), -1));
         } else {
-            assertThat(verdict).as(where).isInstanceOfSatisfying(Verdict.Refuse.class, refuse -> assertThat(
-                            refuse.error())
-                    .isEqualTo(ErrorCode.DUPLICATE_SEQUENCE_NUMBER));
+            assertThat(verdict)
+                    .as(where)
+                    .isInstanceOfSatisfying(
+                            Verdict.Refuse.class,
+                            refuse -> assertThat(refuse.error()).isEqualTo(ErrorCode.DUPLICATE_SEQUENCE_NUMBER));
         }
     }
 
     private void assertRefused(long id, int epoch, long first, int records, ErrorCode error, String where) {
         Verdict verdict =
                 states.check(id, (short) epoch, (int) (first % CIRCLE), (int) ((first + records - 1) % CIRCLE));
-        assertThat(verdict).as(where).isInstanceOfSatisfying(Verdict.Refuse.class, refuse -> assertThat(refuse.error())
-                .as(refuse.message())
-                .isEqualTo(error));
+        assertThat(verdict)
+                .as(where)
+                .isInstanceOfSatisfying(
+                        Verdict.Refuse.class,
+                        refuse ->
+                                assertThat(refuse.error()).as(refuse.message()).isEqualTo(error));
     }
 
     private void writeSucceeds() {

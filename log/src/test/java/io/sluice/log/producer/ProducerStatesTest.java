@@ -408,8 +408,10 @@ class ProducerStatesTest {
     }
 
     private static void assertRefused(Verdict verdict, ErrorCode error) {
-        assertThat(verdict).isInstanceOfSatisfying(Verdict.Refuse.class, refuse -> assertThat(refuse.error())
-                .as(refuse.message())
-                .isEqualTo(error));
+        assertThat(verdict)
+                .isInstanceOfSatisfying(
+                        Verdict.Refuse.class,
+                        refuse ->
+                                assertThat(refuse.error()).as(refuse.message()).isEqualTo(error));
     }
 }

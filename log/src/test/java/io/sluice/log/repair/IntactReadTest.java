@@ -74,8 +74,9 @@ class IntactReadTest {
         assertThat(batchesAt(view, 0, 1 << 20)).extracting(Batch::baseOffset).containsExactly(0L, 1L);
         assertThatThrownBy(() -> batchesAt(view, 2, 1 << 20))
                 .hasMessageContaining("wrong CRC")
-                .isInstanceOfSatisfying(LogCorruptException.class, damage -> assertThat(damage.offset())
-                        .isEqualTo(2));
+                .isInstanceOfSatisfying(
+                        LogCorruptException.class,
+                        damage -> assertThat(damage.offset()).isEqualTo(2));
     }
 
     @Example

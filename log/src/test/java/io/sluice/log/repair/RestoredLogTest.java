@@ -81,8 +81,9 @@ class RestoredLogTest {
         assertThat(restored.view().lastStableOffset()).isEqualTo(5);
         assertThat(restored.log.prepareEnrolled(
                         Replica.batchOf(9).add(lost.nowMs, null, null).build(), 4))
-                .isInstanceOfSatisfying(AppendResult.Rejected.class, refusal -> assertThat(refusal.error())
-                        .isEqualTo(ErrorCode.INVALID_PRODUCER_EPOCH));
+                .isInstanceOfSatisfying(
+                        AppendResult.Rejected.class,
+                        refusal -> assertThat(refusal.error()).isEqualTo(ErrorCode.INVALID_PRODUCER_EPOCH));
     }
 
     @Example
@@ -293,7 +294,9 @@ class RestoredLogTest {
     }
 
     private static void untilCrash(ThrowingCallable work) {
-        assertThat(catchThrowable(work)).satisfiesAnyOf(none -> assertThat(none).isNull(), crash -> assertThat(crash)
-                .isInstanceOf(MemoryFiles.Crash.class));
+        assertThat(catchThrowable(work))
+                .satisfiesAnyOf(
+                        none -> assertThat(none).isNull(),
+                        crash -> assertThat(crash).isInstanceOf(MemoryFiles.Crash.class));
     }
 }

@@ -266,8 +266,9 @@ public final class SluiceBroker implements AutoCloseable {
                             && NearestName.misspelledAs(key, known).isPresent())
                     .forEach(key -> findings.refuse(ConfigCatalog.BROKER.unknown(key)));
             findings.throwIfRefused();
-            findings.warnings().forEach(warning -> LoggerFactory.getLogger(SluiceBroker.class)
-                    .warn("{}", warning));
+            findings.warnings()
+                    .forEach(warning ->
+                            LoggerFactory.getLogger(SluiceBroker.class).warn("{}", warning));
             return parsed;
         }
 

@@ -74,11 +74,12 @@ class MetricsDocIT {
             commitAnOffset(broker.node());
 
             // Then: the gauges of the lag appear one after the other
-            Awaitility.await().untilAsserted(() -> assertThat(registry.getMeters().stream()
-                            .map(meter -> meter.getId().getName())
-                            .filter(name -> name.startsWith("sluice."))
-                            .distinct())
-                    .containsExactlyInAnyOrderElementsOf(documented));
+            Awaitility.await()
+                    .untilAsserted(() -> assertThat(registry.getMeters().stream()
+                                    .map(meter -> meter.getId().getName())
+                                    .filter(name -> name.startsWith("sluice."))
+                                    .distinct())
+                            .containsExactlyInAnyOrderElementsOf(documented));
         }
     }
 }

@@ -63,11 +63,13 @@ class MetricsFileTest {
     }
 
     private static void awaitLines(Path file, String last) {
-        Awaitility.await().ignoreExceptions().untilAsserted(() -> assertThat(Files.readAllLines(file))
-                .isEqualTo(List.of(
-                        "# written 2026-11-21T08:00:00Z",
-                        "# HELP sluice_e_total what e counts",
-                        "# TYPE sluice_e_total counter",
-                        last)));
+        Awaitility.await()
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(Files.readAllLines(file))
+                        .isEqualTo(List.of(
+                                "# written 2026-11-21T08:00:00Z",
+                                "# HELP sluice_e_total what e counts",
+                                "# TYPE sluice_e_total counter",
+                                last)));
     }
 }

@@ -55,8 +55,9 @@ class DamagedReadersIT {
 
     @BeforeAll
     static void start() throws Exception {
-        brokers =
-                ThreeBrokers.start(data, (builder, index) -> builder.config("group.share.heartbeat.interval.ms", "200")
+        brokers = ThreeBrokers.start(
+                data,
+                (builder, index) -> builder.config("group.share.heartbeat.interval.ms", "200")
                         .config("group.share.min.heartbeat.interval.ms", "200"));
         admin = Admin.create(Map.of("bootstrap.servers", node(1).bootstrap()));
     }

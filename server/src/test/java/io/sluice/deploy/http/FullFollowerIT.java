@@ -61,13 +61,14 @@ class FullFollowerIT {
                     .all()
                     .get();
         }
-        await().ignoreExceptions().until(() -> Stream.of(1, 2, 3)
-                .map(id -> node(id).metadata()
-                        .topic("t")
-                        .orElseThrow()
-                        .partitions()
-                        .get(NEEDED))
-                .allMatch(partition -> !partition.isOn(2)));
+        await().ignoreExceptions()
+                .until(() -> Stream.of(1, 2, 3)
+                        .map(id -> node(id).metadata()
+                                .topic("t")
+                                .orElseThrow()
+                                .partitions()
+                                .get(NEEDED))
+                        .allMatch(partition -> !partition.isOn(2)));
         Readiness.awaitTopic(List.of(node(1), node(2), node(3)), "t");
         Readiness.awaitTopic(List.of(node(1), node(2), node(3)), "ballast");
 

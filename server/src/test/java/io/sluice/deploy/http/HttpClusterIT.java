@@ -117,9 +117,10 @@ class HttpClusterIT {
         for (Readers readers : live.keySet()) {
             List<String> values = expected.get(readers.isolation());
             assertThat(live.get(readers).get(90, TimeUnit.SECONDS)).isEqualTo(values);
-            readers.all(values.size()).forEach((way, read) -> assertThat(read)
-                    .as("%s, %s", way, readers.isolation())
-                    .isEqualTo(values));
+            readers.all(values.size())
+                    .forEach((way, read) -> assertThat(read)
+                            .as("%s, %s", way, readers.isolation())
+                            .isEqualTo(values));
         }
     }
 
@@ -445,8 +446,9 @@ class HttpClusterIT {
         }
         for (SluiceBroker broker : BROKERS) {
             JsonNode groups = Rest.await("all coordinators have loaded")
-                    .until(() -> REST.get(broker, "/v1/groups"), list -> list.path("missing")
-                            .isEmpty());
+                    .until(
+                            () -> REST.get(broker, "/v1/groups"),
+                            list -> list.path("missing").isEmpty());
             assertThat(groups.path("groups").findValuesAsText("group")).contains("group-0", "group-1", "group-2");
             JsonNode page = REST.get(broker, "/v1/groups?details=true&after=group-&limit=2");
             assertThat(page.path("groups").findValuesAsText("group")).containsExactly("group-0", "group-1");

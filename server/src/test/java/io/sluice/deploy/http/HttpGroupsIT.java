@@ -173,9 +173,11 @@ class HttpGroupsIT {
                     .until(() -> !consumer.poll(Duration.ofMillis(200)).isEmpty());
             consumer.commitSync();
         }
-        Rest.await("the group has no members").untilAsserted(() -> assertThat(
-                        REST.get(broker, "/v1/groups/movers").path("state").asText())
-                .isEqualTo("Empty"));
+        Rest.await("the group has no members")
+                .untilAsserted(() -> assertThat(REST.get(broker, "/v1/groups/movers")
+                                .path("state")
+                                .asText())
+                        .isEqualTo("Empty"));
         assertThat(REST.get(broker, "/v1/groups/movers").path("lag").asLong()).isZero();
 
         assertThat(reset("{\"topic\": \"moved\", \"to\": \"earliest\"}").toString())

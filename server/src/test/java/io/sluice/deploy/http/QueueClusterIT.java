@@ -34,8 +34,9 @@ class QueueClusterIT {
     @Test
     @Tag("slow")
     void everyRecordIsAcceptedOnce(@TempDir Path data) throws Exception {
-        List<SluiceBroker> brokers =
-                ThreeBrokers.start(data, (builder, index) -> builder.config("offsets.topic.num.partitions", "1")
+        List<SluiceBroker> brokers = ThreeBrokers.start(
+                data,
+                (builder, index) -> builder.config("offsets.topic.num.partitions", "1")
                         .config("share.coordinator.state.topic.num.partitions", "1")
                         .config("group.share.record.lock.duration.ms", "600000")
                         .config("group.share.max.record.lock.duration.ms", "600000"));
@@ -102,9 +103,13 @@ class QueueClusterIT {
                         List.of(new Controller.ConfigChange(
                                 Controller.ResourceType.GROUP, "g", false, List.of(earliest))),
                         false);
-        Rest.await("every node has the setting").until(() -> brokers.stream()
-                .noneMatch(broker ->
-                        broker.broker().node().metadata().groupConfig("g").isEmpty()));
+        Rest.await("every node has the setting")
+                .until(() -> brokers.stream()
+                        .noneMatch(broker -> broker.broker()
+                                .node()
+                                .metadata()
+                                .groupConfig("g")
+                                .isEmpty()));
     }
 
     private static SluiceClient client(SluiceBroker broker) {

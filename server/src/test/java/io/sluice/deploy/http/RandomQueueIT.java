@@ -39,8 +39,9 @@ class RandomQueueIT {
         List<String> jobs = IntStream.range(0, JOBS)
                 .mapToObj(number -> fate(number, random) + " " + number)
                 .toList();
-        List<SluiceBroker> brokers =
-                ThreeBrokers.start(data, (builder, index) -> builder.config("sluice.mqtt.listen", "127.0.0.1:0")
+        List<SluiceBroker> brokers = ThreeBrokers.start(
+                data,
+                (builder, index) -> builder.config("sluice.mqtt.listen", "127.0.0.1:0")
                         .config("group.share.min.heartbeat.interval.ms", "50")
                         .config("group.share.heartbeat.interval.ms", "50"));
         try {

@@ -62,9 +62,11 @@ record Readers(Rest rest, SluiceBroker broker, String topic, Isolation isolation
                 RecordFilter.ALL,
                 SlowReaderPolicy.PAUSE,
                 SubscriptionRequest.DEFAULT_BUFFER);
-        return first(count, Source.fromPublisher(broker.publisher(request)).map(stored -> UTF_8.decode(
-                        stored.record().value().duplicate())
-                .toString()));
+        return first(
+                count,
+                Source.fromPublisher(broker.publisher(request))
+                        .map(stored -> UTF_8.decode(stored.record().value().duplicate())
+                                .toString()));
     }
 
     private List<String> events(int count) throws Exception {

@@ -65,12 +65,14 @@ class TieredReadersIT {
     @BeforeAll
     static void start() throws Exception {
         store = Files.createDirectory(data.resolve("store"));
-        brokers = ThreeBrokers.start(data, (builder, index) -> builder.config("sluice.tier.store", store.toString())
-                .config("sluice.tier.upload.ms", "1")
-                .config("log.retention.check.interval.ms", "100")
-                .config("group.share.min.heartbeat.interval.ms", "200")
-                .config("group.share.heartbeat.interval.ms", "200")
-                .config("sluice.http.request.timeout.ms", "2000"));
+        brokers = ThreeBrokers.start(
+                data,
+                (builder, index) -> builder.config("sluice.tier.store", store.toString())
+                        .config("sluice.tier.upload.ms", "1")
+                        .config("log.retention.check.interval.ms", "100")
+                        .config("group.share.min.heartbeat.interval.ms", "200")
+                        .config("group.share.heartbeat.interval.ms", "200")
+                        .config("sluice.http.request.timeout.ms", "2000"));
         leader = brokers.get(0);
         admin = Admin.create(Map.of("bootstrap.servers", leader.bootstrap()));
     }
@@ -174,8 +176,10 @@ class TieredReadersIT {
             for (SluiceBroker broker : brokers.subList(0, 2)) {
                 assertThatThrownBy(new Readers(REST, broker, topic, Isolation.READ_COMMITTED).publisher(1)::get)
                         .cause()
-                        .isInstanceOfSatisfying(SubscriptionException.class, failure -> assertThat(failure.code())
-                                .isEqualTo(SubscriptionException.Code.READ_FAILED));
+                        .isInstanceOfSatisfying(
+                                SubscriptionException.class,
+                                failure ->
+                                        assertThat(failure.code()).isEqualTo(SubscriptionException.Code.READ_FAILED));
             }
             assertThat(lease(topic, topic, 30_000).body()).contains("damaged or missing");
             assertThat(log.containing("ould not read")).isEmpty();

@@ -65,8 +65,9 @@ class WriterClusterIT {
     @Test
     void everyTransactionIsCommittedOnceWhileTheWriterIsReplacedAndItsNodeStops(@TempDir Path data) throws Exception {
         // Given
-        brokers.addAll(
-                ThreeBrokers.start(data, (builder, index) -> builder.config("offsets.topic.replication.factor", "3")
+        brokers.addAll(ThreeBrokers.start(
+                data,
+                (builder, index) -> builder.config("offsets.topic.replication.factor", "3")
                         .config("transaction.state.log.replication.factor", "3")));
         for (String topic : List.of("orders", "invoices", "mails")) {
             ThreeBrokers.topic(brokers, topic, 3);

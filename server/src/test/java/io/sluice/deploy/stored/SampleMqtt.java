@@ -49,8 +49,9 @@ public record SampleMqtt(String name) {
             new SampleMqtt("truck").create(broker);
             // Without their checkpoints, a later version would derive the contents of these topics from the messages.
             Map<TopicPartition, Long> before = ends(admin);
-            await("the checkpoints").until(() -> ends(admin).entrySet().stream()
-                    .allMatch(end -> end.getValue() > before.get(end.getKey())));
+            await("the checkpoints")
+                    .until(() ->
+                            ends(admin).entrySet().stream().allMatch(end -> end.getValue() > before.get(end.getKey())));
         }
     }
 

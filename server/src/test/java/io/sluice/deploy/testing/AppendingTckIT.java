@@ -55,8 +55,9 @@ class AppendingTckIT {
                                         ? "skipped"
                                         : skipped.getThrowable().getMessage()))));
         int found = tests.size() + byUntested.get(true).size();
-        tests.add(DynamicTest.dynamicTest("all tests of the specification were run", () -> assertThat(found)
-                .isEqualTo(TESTS)));
+        tests.add(DynamicTest.dynamicTest(
+                "all tests of the specification were run",
+                () -> assertThat(found).isEqualTo(TESTS)));
         return tests;
     }
 

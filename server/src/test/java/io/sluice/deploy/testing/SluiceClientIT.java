@@ -152,9 +152,11 @@ class SluiceClientIT {
             }
             Map<String, Record> places =
                     taking.records.stream().collect(Collectors.toMap(r -> r.partition() + "@" + r.offset(), r -> r));
-            assertThat(acknowledged).hasSize(1_000).allSatisfy(one -> assertThat(
-                            places.get(one.partition() + "@" + one.offset()).value())
-                    .isEqualTo(one.record().value()));
+            assertThat(acknowledged)
+                    .hasSize(1_000)
+                    .allSatisfy(one -> assertThat(places.get(one.partition() + "@" + one.offset())
+                                    .value())
+                            .isEqualTo(one.record().value()));
         }
     }
 

@@ -112,16 +112,14 @@ final class JoinHandler {
             return;
         }
         boolean changed = !known.protocols.equals(join.protocols());
-        boolean mustRebalance =
-                switch (group.state()) {
-                    case PREPARING_REBALANCE -> true;
-                    // its answer to the first JoinGroup may have been lost
-                    case COMPLETING_REBALANCE -> changed;
-                    // a leader that joins again wants to assign again
-                    case STABLE -> changed || group.isLeader(known);
-                    default ->
-                        throw new IllegalStateException("Group " + group.id + " has members and is " + group.state());
-                };
+        boolean mustRebalance = switch (group.state()) {
+            case PREPARING_REBALANCE -> true;
+            // its answer to the first JoinGroup may have been lost
+            case COMPLETING_REBALANCE -> changed;
+            // a leader that joins again wants to assign again
+            case STABLE -> changed || group.isLeader(known);
+            default -> throw new IllegalStateException("Group " + group.id + " has members and is " + group.state());
+        };
         if (mustRebalance) {
             group.update(known, join);
             park(group, known, reply, nowMs);

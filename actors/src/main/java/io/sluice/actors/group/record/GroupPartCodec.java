@@ -102,14 +102,17 @@ final class GroupPartCodec {
 
     private static void write(FieldWriter out, ShareTopics topics) {
         for (PartitionSet partitions : List.of(topics.initializing(), topics.initialized())) {
-            out.compactArray(partitions.byTopic().keySet(), (w, id) -> w.uuid(id)
-                    .compactString(topics.names().get(id))
-                    .compactArray(partitions.partitions(id), FieldWriter::int32)
-                    .noTags());
+            out.compactArray(
+                    partitions.byTopic().keySet(),
+                    (w, id) -> w.uuid(id)
+                            .compactString(topics.names().get(id))
+                            .compactArray(partitions.partitions(id), FieldWriter::int32)
+                            .noTags());
         }
-        out.compactArray(new TreeSet<>(topics.deleting()), (w, id) -> w.uuid(id)
-                        .compactString(topics.names().get(id))
-                        .noTags())
+        out.compactArray(
+                        new TreeSet<>(topics.deleting()),
+                        (w, id) ->
+                                w.uuid(id).compactString(topics.names().get(id)).noTags())
                 .noTags();
     }
 

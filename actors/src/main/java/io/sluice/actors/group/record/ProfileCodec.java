@@ -64,9 +64,11 @@ final class ProfileCodec {
         return new FieldWriter()
                 .unsignedVarint(1)
                 .int32(classic.sessionTimeoutMs())
-                .compactArray(classic.protocols(), (w, protocol) -> w.compactString(protocol.name())
-                        .compactBytes(protocol.metadata().array())
-                        .noTags())
+                .compactArray(
+                        classic.protocols(),
+                        (w, protocol) -> w.compactString(protocol.name())
+                                .compactBytes(protocol.metadata().array())
+                                .noTags())
                 .noTags();
     }
 

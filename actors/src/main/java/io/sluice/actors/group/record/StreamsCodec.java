@@ -125,9 +125,11 @@ final class StreamsCodec {
     }
 
     private static FieldWriter writePairs(FieldWriter out, Map<String, String> pairs) {
-        return out.compactArray(new TreeMap<>(pairs).entrySet(), (w, pair) -> w.compactString(pair.getKey())
-                .compactString(pair.getValue())
-                .noTags());
+        return out.compactArray(
+                new TreeMap<>(pairs).entrySet(),
+                (w, pair) -> w.compactString(pair.getKey())
+                        .compactString(pair.getValue())
+                        .noTags());
     }
 
     private static Map<String, String> readPairs(FieldReader in) {

@@ -15,8 +15,9 @@ public record Tasks(Map<String, List<Integer>> active, Map<String, List<Integer>
     public static Tasks of(PartitionSet tasks, Map<UUID, String> names) {
         Map<String, List<Integer>> active = new TreeMap<>();
         Map<String, List<Integer>> standby = new TreeMap<>();
-        tasks.byTopic().forEach((id, partitions) -> (TaskTopics.isActive(id) ? active : standby)
-                .put(names.get(id), partitions));
+        tasks.byTopic()
+                .forEach((id, partitions) ->
+                        (TaskTopics.isActive(id) ? active : standby).put(names.get(id), partitions));
         return new Tasks(active, standby);
     }
 

@@ -42,9 +42,10 @@ public final class TopologyPlan {
         stored.topics().forEach(name -> cluster.topic(name).ifPresent(topic -> existing.put(name, topic)));
         for (Subtopology subtopology : stored.subtopologies()) {
             UUID id = TaskTopics.active(subtopology.id());
-            subtopology.inputs().stream().distinct().forEach(input -> readers.computeIfAbsent(
-                            input, name -> new ArrayList<>(1))
-                    .add(id));
+            subtopology.inputs().stream()
+                    .distinct()
+                    .forEach(input -> readers.computeIfAbsent(input, name -> new ArrayList<>(1))
+                            .add(id));
         }
         PartitionCounts counts = new PartitionCounts(
                 stored, name -> existing.containsKey(name) ? existing.get(name).partitions() : 0);

@@ -55,13 +55,15 @@ final class PartitionScanner implements DataWaiter {
     }
 
     private void scanAfter(long nanos, boolean woken) {
-        timing.after(nanos, () -> CompletableFuture.completedStage(this)
-                .thenCompose(PartitionScanner::read)
-                .thenAccept(read -> route(read, woken))
-                .exceptionally(failure -> {
-                    index.close();
-                    return null;
-                }));
+        timing.after(
+                nanos,
+                () -> CompletableFuture.completedStage(this)
+                        .thenCompose(PartitionScanner::read)
+                        .thenAccept(read -> route(read, woken))
+                        .exceptionally(failure -> {
+                            index.close();
+                            return null;
+                        }));
     }
 
     private synchronized CompletionStage<PartitionRead> read() {

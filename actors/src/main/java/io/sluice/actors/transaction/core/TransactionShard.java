@@ -138,8 +138,10 @@ public final class TransactionShard implements Shard<TransactionEvent> {
             transactions.save(id, prepared.completed(nowMs), nowMs);
             return;
         }
-        MarkerRound round = new MarkerRound(markers.size(), () -> disposed, refusals -> ports.mailbox()
-                .accept((shard, atMs) -> onMarkersWritten(id, refusals, atMs)));
+        MarkerRound round = new MarkerRound(
+                markers.size(),
+                () -> disposed,
+                refusals -> ports.mailbox().accept((shard, atMs) -> onMarkersWritten(id, refusals, atMs)));
         outbox.whenCommitted(() -> ports.markers().send(markers, round));
     }
 
@@ -169,8 +171,9 @@ public final class TransactionShard implements Shard<TransactionEvent> {
     }
 
     private void orderProducerId() {
-        ports.producerIds().next().thenAccept(producerId -> ports.mailbox()
-                .accept((shard, nowMs) -> onProducerId(producerId, nowMs)));
+        ports.producerIds()
+                .next()
+                .thenAccept(producerId -> ports.mailbox().accept((shard, nowMs) -> onProducerId(producerId, nowMs)));
     }
 
     private void onProducerId(long producerId, long nowMs) {

@@ -210,8 +210,9 @@ class TaskAssignorTest {
 
             List<Member> after = assign(topics, 1, others);
 
-            PartitionSet promoted = active(failed).filter((id, partition) -> processesWith(after, id, partition)
-                    .equals(processesWith(others, TaskTopics.otherRole(id), partition)));
+            PartitionSet promoted = active(failed)
+                    .filter((id, partition) -> processesWith(after, id, partition)
+                            .equals(processesWith(others, TaskTopics.otherRole(id), partition)));
             assertThat(promoted.size()).isGreaterThan(active(failed).size() / 2);
         }
     }

@@ -157,8 +157,9 @@ class SubscriptionCoreTest {
 
         // When, Then
         assertThatThrownBy(rig::pull)
-                .isInstanceOfSatisfying(SubscriptionException.class, e -> assertThat(e.code())
-                        .isEqualTo(SubscriptionException.Code.FILTER_FAILED))
+                .isInstanceOfSatisfying(
+                        SubscriptionException.class,
+                        e -> assertThat(e.code()).isEqualTo(SubscriptionException.Code.FILTER_FAILED))
                 .hasMessage("the filter failed at offset 0 of t-0: no such field");
     }
 
@@ -283,8 +284,9 @@ class SubscriptionCoreTest {
 
         // Then
         assertThatThrownBy(rig.core::review)
-                .isInstanceOfSatisfying(SubscriptionException.class, e -> assertThat(e.code())
-                        .isEqualTo(SubscriptionException.Code.SLOW_READER));
+                .isInstanceOfSatisfying(
+                        SubscriptionException.class,
+                        e -> assertThat(e.code()).isEqualTo(SubscriptionException.Code.SLOW_READER));
         assertThat(rig.meters.slowClosed.sum()).isOne();
     }
 

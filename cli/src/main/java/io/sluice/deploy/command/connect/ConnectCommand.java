@@ -58,8 +58,8 @@ public final class ConnectCommand {
                 .valueStream()
                 .filter(connector -> connector.hasNonNull("error"))
                 .forEach(connector -> output.say(cell(connector, "name") + ": " + cell(connector, "error")));
-        connectors.forEach(
-                connector -> Findings.of(connector).forEach(line -> output.say(cell(connector, "name") + ": " + line)));
+        connectors.forEach(connector ->
+                Findings.of(connector).forEach(line -> output.say(cell(connector, "name") + ": " + line)));
     }
 
     @Command(description = "List the installed plugins, and the nodes that have them.")

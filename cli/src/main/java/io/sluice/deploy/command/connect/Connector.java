@@ -118,8 +118,10 @@ record Connector(ConnectClient client, String name) {
 
     private static Stream<String> states(JsonNode status) {
         return Stream.concat(
-                Stream.of(state(status)), status.path("tasks").valueStream().map(task -> task.path("state")
-                        .asText()));
+                Stream.of(state(status)),
+                status.path("tasks")
+                        .valueStream()
+                        .map(task -> task.path("state").asText()));
     }
 
     private CommandFailure late(String what) {

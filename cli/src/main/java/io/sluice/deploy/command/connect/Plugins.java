@@ -36,8 +36,9 @@ record Plugins(JsonNode answer) {
         return answer.path("nodes")
                 .valueStream()
                 .filter(node -> have
-                        == node.path("plugins").valueStream().anyMatch(name -> name.asText()
-                                .equals(plugin)))
+                        == node.path("plugins")
+                                .valueStream()
+                                .anyMatch(name -> name.asText().equals(plugin)))
                 .map(node -> node.path("node").asInt())
                 .toList();
     }

@@ -36,13 +36,12 @@ record Preset(Map<String, String> settings, String passwordSetting, List<String>
     private static final Pattern SPECIAL = Pattern.compile("[\\p{ASCII}&&\\W]");
 
     static Preset source(String name, DatabaseUrl url, List<String> tables) {
-        Preset preset =
-                switch (url.scheme()) {
-                    case "postgres", "postgresql" -> postgres(name, url, tables);
-                    case "mysql" -> mysql(name, url, tables);
-                    case "mongodb", "mongodb+srv" -> mongoSource(url, tables);
-                    default -> throw unknown(url, "postgres://, mysql:// or mongodb://");
-                };
+        Preset preset = switch (url.scheme()) {
+            case "postgres", "postgresql" -> postgres(name, url, tables);
+            case "mysql" -> mysql(name, url, tables);
+            case "mongodb", "mongodb+srv" -> mongoSource(url, tables);
+            default -> throw unknown(url, "postgres://, mysql:// or mongodb://");
+        };
         preset.settings.put("exactly.once.support", "required");
         // With these the worker creates topics, also if the broker does not. -1 is the broker's default.
         preset.settings.put("topic.creation.default.retention.ms", "-1"); // A row that does not change has one record.
@@ -54,19 +53,18 @@ record Preset(Map<String, String> settings, String passwordSetting, List<String>
     }
 
     static Preset sink(String name, DatabaseUrl url, List<String> topics) {
-        Preset preset =
-                switch (url.scheme()) {
-                    case "postgres", "postgresql" -> own(KnownConnector.JDBC, url, url.as("jdbc:postgresql"));
-                    case "mysql" -> own(KnownConnector.JDBC, url, url.as("jdbc:mysql"));
-                    case "mongodb", "mongodb+srv" -> own(KnownConnector.MONGODB_SINK, url, url.as(url.scheme()));
-                    case "elasticsearch", "elasticsearch+http" -> elasticsearch(url, "http");
-                    case "elasticsearch+https" -> elasticsearch(url, "https");
-                    case "s3", "file" -> files(url);
-                    default ->
-                        throw unknown(
-                                url,
-                                "postgres://, mysql://, mongodb://, elasticsearch://, elasticsearch+https://, s3:// or file://");
-                };
+        Preset preset = switch (url.scheme()) {
+            case "postgres", "postgresql" -> own(KnownConnector.JDBC, url, url.as("jdbc:postgresql"));
+            case "mysql" -> own(KnownConnector.JDBC, url, url.as("jdbc:mysql"));
+            case "mongodb", "mongodb+srv" -> own(KnownConnector.MONGODB_SINK, url, url.as(url.scheme()));
+            case "elasticsearch", "elasticsearch+http" -> elasticsearch(url, "http");
+            case "elasticsearch+https" -> elasticsearch(url, "https");
+            case "s3", "file" -> files(url);
+            default ->
+                throw unknown(
+                        url,
+                        "postgres://, mysql://, mongodb://, elasticsearch://, elasticsearch+https://, s3:// or file://");
+        };
         if (!topics.isEmpty()) {
             preset.settings.put("topics", String.join(",", topics));
         }

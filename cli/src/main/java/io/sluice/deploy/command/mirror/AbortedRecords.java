@@ -23,8 +23,9 @@ final class AbortedRecords {
 
     private AbortedRecords(List<GroupMove> moves) {
         for (GroupMove move : moves) {
-            move.offsets().forEach((partition, next) -> counts.computeIfAbsent(partition, unused -> new TreeMap<>())
-                    .put(next.offset(), 0L));
+            move.offsets()
+                    .forEach((partition, next) -> counts.computeIfAbsent(partition, unused -> new TreeMap<>())
+                            .put(next.offset(), 0L));
         }
     }
 

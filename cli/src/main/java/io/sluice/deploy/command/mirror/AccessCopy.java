@@ -49,8 +49,8 @@ record AccessCopy(Acls acls, List<ClientQuotaAlteration> quotas) {
         }
         show(acls.missing(), output);
         Table table = new Table("CLIENTS", "QUOTA", "VALUE");
-        quotas.forEach(
-                quota -> quota.ops().forEach(op -> table.row(clients(quota.entity()), op.key(), number(op.value()))));
+        quotas.forEach(quota ->
+                quota.ops().forEach(op -> table.row(clients(quota.entity()), op.key(), number(op.value()))));
         if (!table.isEmpty()) {
             table.lines().forEach(output::say);
         }

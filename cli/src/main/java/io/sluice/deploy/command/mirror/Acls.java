@@ -59,7 +59,8 @@ record Acls(Collection<AclBinding> source, Set<AclBinding> present) {
     }
 
     private static boolean covers(AclBinding acl, Set<String> topics) {
-        return topics.stream().anyMatch(topic -> new ResourcePatternFilter(ResourceType.TOPIC, topic, PatternType.MATCH)
-                .matches(acl.pattern()));
+        return topics.stream()
+                .anyMatch(topic ->
+                        new ResourcePatternFilter(ResourceType.TOPIC, topic, PatternType.MATCH).matches(acl.pattern()));
     }
 }

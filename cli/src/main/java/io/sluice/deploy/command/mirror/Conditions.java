@@ -74,9 +74,10 @@ final class Conditions {
         add(
                 lines,
                 "groups that still commit in the source",
-                after.groups().keySet().stream().filter(group -> !after.groups()
-                        .get(group)
-                        .equals(before.groups().get(group))),
+                after.groups().keySet().stream()
+                        .filter(group -> !after.groups()
+                                .get(group)
+                                .equals(before.groups().get(group))),
                 "stop their consumers");
         return lines;
     }

@@ -33,8 +33,9 @@ record Integrity(Survey survey) {
     /** One line for each cause. */
     List<String> faults() {
         Map<Damage, List<String>> topics = new EnumMap<>(Damage.class);
-        damages().forEach((topic, damage) -> topics.computeIfAbsent(damage, unused -> new ArrayList<>())
-                .add(topic));
+        damages()
+                .forEach((topic, damage) -> topics.computeIfAbsent(damage, unused -> new ArrayList<>())
+                        .add(topic));
         return topics.entrySet().stream()
                 .map(one -> one.getKey().words + ": " + Conditions.some(one.getValue()) + "; " + remedy(one.getValue()))
                 .toList();
@@ -93,8 +94,10 @@ record Integrity(Survey survey) {
 
     private Map<String, Damage> damages() {
         Map<String, Damage> damages = new HashMap<>();
-        survey.positions().forEach((partition, position) -> damage(partition, position)
-                .ifPresent(damage -> damages.merge(partition.topic(), damage, (a, b) -> a.compareTo(b) < 0 ? a : b)));
+        survey.positions()
+                .forEach((partition, position) -> damage(partition, position)
+                        .ifPresent(damage ->
+                                damages.merge(partition.topic(), damage, (a, b) -> a.compareTo(b) < 0 ? a : b)));
         return damages;
     }
 

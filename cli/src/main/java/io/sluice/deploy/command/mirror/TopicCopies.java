@@ -33,9 +33,10 @@ final class TopicCopies {
 
     /** Refuses topics that are in use. This also keeps two mirrors without a prefix from forming a loop. */
     void requireUnused(Supplier<Map<TopicPartition, StoredPosition>> stored) {
-        existing.values().forEach(copy -> TopicSettings.obstacle(copy).ifPresent(obstacle -> {
-            throw CommandFailure.failed(obstacle);
-        }));
+        existing.values()
+                .forEach(copy -> TopicSettings.obstacle(copy).ifPresent(obstacle -> {
+                    throw CommandFailure.failed(obstacle);
+                }));
         List<TopicPartition> partitions = Topic.partitionsOf(existing.values());
         Set<TopicPartition> filled = here.firstTimestamps(here.starts(partitions), here.stableEnds(partitions))
                 .keySet();
@@ -94,9 +95,10 @@ final class TopicCopies {
             }
             var settings = new TopicSettings(topic, copy);
             changes.put(copy.name(), settings.whileCopying());
-            settings.notCopied().forEach(what -> notCopied
-                    .computeIfAbsent(what, unused -> new ArrayList<>())
-                    .add(topic.name()));
+            settings.notCopied()
+                    .forEach(what -> notCopied
+                            .computeIfAbsent(what, unused -> new ArrayList<>())
+                            .add(topic.name()));
         }
         here.configure(changes);
         return notCopied.entrySet().stream()

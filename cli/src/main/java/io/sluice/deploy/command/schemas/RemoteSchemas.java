@@ -61,9 +61,11 @@ public final class RemoteSchemas {
 
     /** Asks only once, so that lines are written with the version that they were checked with. */
     public RegisteredSchema latest(String subject) {
-        return latest.computeIfAbsent(subject, name -> ask(() -> client.latest(name))
-                .orElseThrow(() -> new SchemaException(
-                        "The subject " + name + " does not exist (sluice schemas register " + name + " FILE)")));
+        return latest.computeIfAbsent(
+                subject,
+                name -> ask(() -> client.latest(name))
+                        .orElseThrow(() -> new SchemaException("The subject " + name
+                                + " does not exist (sluice schemas register " + name + " FILE)")));
     }
 
     /** A run can outlast a node or a token, so each repetition begins with a new client. */

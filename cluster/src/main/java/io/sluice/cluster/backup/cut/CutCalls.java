@@ -93,8 +93,9 @@ final class CutCalls {
                     .i32(request.cut().coordinator())
                     .i64(request.cut().serial())
                     .i32(request.cut().attempt())
-                    .list(request.partitions(), (out, key) -> out.uuid(key.topicId())
-                            .i32(key.partition()))
+                    .list(
+                            request.partitions(),
+                            (out, key) -> out.uuid(key.topicId()).i32(key.partition()))
                     .toBytes();
         }
 

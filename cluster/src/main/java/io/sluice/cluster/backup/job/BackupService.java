@@ -78,8 +78,10 @@ public final class BackupService implements Service.Instance {
         this.relay = here.relay("backup", new JobRelay(jobs));
         // A node that stops by itself does not drain its services.
         CoordinatedShutdown.get(context.system())
-                .addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "backups", () -> drain().thenApply(
-                                ended -> Done.getInstance()));
+                .addTask(
+                        CoordinatedShutdown.PhaseBeforeServiceUnbind(),
+                        "backups",
+                        () -> drain().thenApply(ended -> Done.getInstance()));
     }
 
     private static Executor pool(String name, int threads) {

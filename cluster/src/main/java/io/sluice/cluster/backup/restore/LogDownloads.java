@@ -105,10 +105,13 @@ final class LogDownloads implements StoreView.Observer {
         WholeBackup backup = WholeBackup.read(store, image.clusterId(), source.serial(), key);
         Map<ReplicaKey, Set<Long>> commits = backup.preparedCommits(store);
         for (int i = 0; i < PARTITIONS_AT_ONCE; i++) {
-            tier.threads().downloads().execute(() -> Stream.generate(pending::poll)
-                    .takeWhile(Objects::nonNull)
-                    .forEach(next -> repeat(
-                            next.topic().name() + "-" + next.partition(), () -> restore(next, backup, commits))));
+            tier.threads()
+                    .downloads()
+                    .execute(() -> Stream.generate(pending::poll)
+                            .takeWhile(Objects::nonNull)
+                            .forEach(next -> repeat(
+                                    next.topic().name() + "-" + next.partition(),
+                                    () -> restore(next, backup, commits))));
         }
     }
 

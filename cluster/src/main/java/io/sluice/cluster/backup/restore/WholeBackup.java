@@ -69,9 +69,12 @@ record WholeBackup(BackupInfo info, ClusterImage image, Map<ReplicaKey, Partitio
         }
         Map<ReplicaKey, Set<Long>> commits = new HashMap<>();
         for (Transaction transaction : prepared.values()) {
-            transaction.participants().partitions().forEach(one -> commits.computeIfAbsent(
-                            new ReplicaKey(one.topicId(), one.partition()), first -> new HashSet<>())
-                    .add(transaction.identity().producerId()));
+            transaction
+                    .participants()
+                    .partitions()
+                    .forEach(one -> commits.computeIfAbsent(
+                                    new ReplicaKey(one.topicId(), one.partition()), first -> new HashSet<>())
+                            .add(transaction.identity().producerId()));
         }
         return commits;
     }

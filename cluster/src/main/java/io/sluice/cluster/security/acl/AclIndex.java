@@ -183,8 +183,9 @@ public final class AclIndex {
         if (byType.containsKey(type)) {
             byType.get(type).anyName.collect(session, own);
         }
-        return own.stream().map(Acl::pattern).anyMatch(pattern -> rights(session, example(pattern), false)
-                .allows(operation));
+        return own.stream()
+                .map(Acl::pattern)
+                .anyMatch(pattern -> rights(session, example(pattern), false).allows(operation));
     }
 
     /** A resource that is denied only if the whole pattern is. A DENY of one name does not cover the prefix with the same text. */

@@ -45,12 +45,11 @@ public enum Operation implements Coded {
         if (this == ALL) {
             return EVERY;
         }
-        int implied =
-                switch (this) {
-                    case READ, WRITE, DELETE, ALTER -> DESCRIBE.bit();
-                    case ALTER_CONFIGS -> DESCRIBE_CONFIGS.bit();
-                    default -> 0;
-                };
+        int implied = switch (this) {
+            case READ, WRITE, DELETE, ALTER -> DESCRIBE.bit();
+            case ALTER_CONFIGS -> DESCRIBE_CONFIGS.bit();
+            default -> 0;
+        };
         return permission == Permission.ALLOW ? bit() | implied : bit();
     }
 }

@@ -64,18 +64,15 @@ final class Packets {
                     false,
                     explanation(reason));
         }
-        int older =
-                switch (code) {
-                    case Reason.MALFORMED_PACKET,
-                            Reason.PROTOCOL_ERROR,
-                            Reason.PACKET_TOO_LARGE,
-                            Reason.TOPIC_NAME_INVALID -> 0;
-                    case Reason.UNSUPPORTED_PROTOCOL_VERSION -> 1;
-                    case Reason.CLIENT_IDENTIFIER_NOT_VALID -> 2;
-                    case Reason.BAD_USER_NAME_OR_PASSWORD -> 4;
-                    case Reason.NOT_AUTHORIZED -> 5;
-                    default -> 3;
-                };
+        int older = switch (code) {
+            case Reason.MALFORMED_PACKET, Reason.PROTOCOL_ERROR, Reason.PACKET_TOO_LARGE, Reason.TOPIC_NAME_INVALID ->
+                0;
+            case Reason.UNSUPPORTED_PROTOCOL_VERSION -> 1;
+            case Reason.CLIENT_IDENTIFIER_NOT_VALID -> 2;
+            case Reason.BAD_USER_NAME_OR_PASSWORD -> 4;
+            case Reason.NOT_AUTHORIZED -> 5;
+            default -> 3;
+        };
         return older == 0 ? null : connAck(older, false, MqttProperties.NO_PROPERTIES);
     }
 

@@ -328,8 +328,9 @@ public final class Delivery {
             return;
         }
         reading = true;
-        node.feed().read(partition, offset).whenComplete((chunk, failure) -> node.thread()
-                .execute(() -> {
+        node.feed()
+                .read(partition, offset)
+                .whenComplete((chunk, failure) -> node.thread().execute(() -> {
                     reading = false;
                     readFailed = failure != null;
                     if (!readFailed) {

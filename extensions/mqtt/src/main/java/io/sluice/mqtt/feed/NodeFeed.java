@@ -288,8 +288,10 @@ public final class NodeFeed implements Feed {
             return control.started()
                     .whenComplete((starts, failure) -> control.stop())
                     .thenApply(starts -> partitions.stream()
-                            .collect(Collectors.toMap(each -> each, each -> starts.offset(topic, each.partition())
-                                    .orElse(0))));
+                            .collect(Collectors.toMap(
+                                    each -> each,
+                                    each -> starts.offset(topic, each.partition())
+                                            .orElse(0))));
         }
 
         @Override

@@ -63,9 +63,11 @@ final class RetainedRecords implements EventFormat<RetainedEvent> {
         }
         Checkpoint checkpoint = (Checkpoint) event;
         return out.compactArray(checkpoint.topics(), FieldWriter::compactString)
-                .compactArray(checkpoint.partitions().entrySet(), (to, each) -> write(to, each.getKey())
-                        .int64(each.getValue().origin())
-                        .int64(each.getValue().position()))
+                .compactArray(
+                        checkpoint.partitions().entrySet(),
+                        (to, each) -> write(to, each.getKey())
+                                .int64(each.getValue().origin())
+                                .int64(each.getValue().position()))
                 .toByteArray();
     }
 
@@ -89,8 +91,9 @@ final class RetainedRecords implements EventFormat<RetainedEvent> {
         if (properties.correlationData() != null) {
             out.compactBytes(properties.correlationData());
         }
-        return out.compactArray(properties.user(), (to, each) -> to.compactString(each.name())
-                        .compactString(each.value()))
+        return out.compactArray(
+                        properties.user(),
+                        (to, each) -> to.compactString(each.name()).compactString(each.value()))
                 .compactBytes(message.payload());
     }
 

@@ -86,9 +86,10 @@ record ClientRoutes(Node node, InstantSource clock) implements Routes {
     }
 
     private static String queriedId(Exchange exchange) {
-        return exchange.query("id").filter(id -> !id.isEmpty()).orElseThrow(() -> Problem.of(
-                        ProblemKind.BAD_PARAMETER, "The parameter id is missing.")
-                .asException());
+        return exchange.query("id")
+                .filter(id -> !id.isEmpty())
+                .orElseThrow(() -> Problem.of(ProblemKind.BAD_PARAMETER, "The parameter id is missing.")
+                        .asException());
     }
 
     private CompletionStage<HttpResponse> remove(Exchange exchange, String id) {

@@ -49,14 +49,13 @@ final class PacketCheck {
         if (connected == (type == MqttMessageType.CONNECT)) {
             throw protocolError(connected ? "CONNECT is repeated" : "the first packet is not CONNECT");
         }
-        boolean valid =
-                switch (type) {
-                    case CONNACK, SUBACK, UNSUBACK, PINGRESP -> throw protocolError("only a server may send " + type);
-                    case PUBLISH -> (flags & PUBLISH_QOS) != PUBLISH_QOS && (flags & (DUP | PUBLISH_QOS)) != DUP;
-                    case PUBREL, SUBSCRIBE, UNSUBSCRIBE -> flags == 2;
-                    case AUTH -> flags == 0 && version5;
-                    default -> flags == 0;
-                };
+        boolean valid = switch (type) {
+            case CONNACK, SUBACK, UNSUBACK, PINGRESP -> throw protocolError("only a server may send " + type);
+            case PUBLISH -> (flags & PUBLISH_QOS) != PUBLISH_QOS && (flags & (DUP | PUBLISH_QOS)) != DUP;
+            case PUBREL, SUBSCRIBE, UNSUBSCRIBE -> flags == 2;
+            case AUTH -> flags == 0 && version5;
+            default -> flags == 0;
+        };
         if (!valid) {
             throw malformed("the first byte of " + type + " is invalid");
         }

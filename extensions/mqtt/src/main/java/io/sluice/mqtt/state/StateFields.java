@@ -83,10 +83,12 @@ public final class StateFields {
             firsts.add(id);
         }
         out.list(firsts, (to, first) -> to.i16(first).i16(stored.nextClearBit(first) - 1));
-        out.list(receipts.attempts(), (to, each) -> to.i16(each.packetId())
-                .uuid(each.producer())
-                .i64(each.sequence())
-                .i32(each.partition()));
+        out.list(
+                receipts.attempts(),
+                (to, each) -> to.i16(each.packetId())
+                        .uuid(each.producer())
+                        .i64(each.sequence())
+                        .i32(each.partition()));
         writeOptional(out, receipts.producer(), ByteWriter::uuid);
         out.i64(receipts.nextSequence());
     }

@@ -197,8 +197,9 @@ abstract class PublishCases extends ConformanceCases {
 
         Map<String, List<Packet>> byTopic =
                 receive(subscriber, 300).stream().collect(Collectors.groupingBy(Packet::topic));
-        assertThat(byTopic.values()).hasSize(6).allSatisfy(messages -> assertThat(texts(messages))
-                .isEqualTo(numbers(50)));
+        assertThat(byTopic.values())
+                .hasSize(6)
+                .allSatisfy(messages -> assertThat(texts(messages)).isEqualTo(numbers(50)));
     }
 
     @BothVersions

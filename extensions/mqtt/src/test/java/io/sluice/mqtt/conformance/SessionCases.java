@@ -140,8 +140,9 @@ abstract class SessionCases extends ConformanceCases {
         back.subscribe(topic + "/new", 1);
 
         publisher.publish(topic + "/new", MARKER, 1);
-        assertThat(back.receiveUntil(MARKER)).hasSize(18).allMatch(packet -> packet.topic()
-                .endsWith("/old"));
+        assertThat(back.receiveUntil(MARKER))
+                .hasSize(18)
+                .allMatch(packet -> packet.topic().endsWith("/old"));
     }
 
     @ParameterizedTest

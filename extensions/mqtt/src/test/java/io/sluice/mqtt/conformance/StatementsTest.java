@@ -55,10 +55,12 @@ class StatementsTest {
         for (String line : Files.readAllLines(
                 Checkout.file("extensions/mqtt/src/test/resources/io/sluice/mqtt/conformance/statements.txt"))) {
             String prefix = line.startsWith("3.1.1 ") ? "[3.1.1: MQTT-" : "[MQTT-";
-            RANGE.matcher(line).results().forEach(range -> IntStream.rangeClosed(
-                            Integer.parseInt(range.group(2)),
-                            Integer.parseInt(range.group(range.group(3) == null ? 2 : 3)))
-                    .forEach(number -> statements.add(prefix + range.group(1) + "-" + number + "]")));
+            RANGE.matcher(line)
+                    .results()
+                    .forEach(range -> IntStream.rangeClosed(
+                                    Integer.parseInt(range.group(2)),
+                                    Integer.parseInt(range.group(range.group(3) == null ? 2 : 3)))
+                            .forEach(number -> statements.add(prefix + range.group(1) + "-" + number + "]")));
         }
         return statements;
     }

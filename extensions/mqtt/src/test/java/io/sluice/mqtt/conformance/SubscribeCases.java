@@ -218,9 +218,10 @@ abstract class SubscribeCases extends ConformanceCases {
 
         connect(V5).publish(topic + "/a", "a", 1);
 
-        assertThat(delivered(subscriber)).singleElement().satisfies(copy -> assertThat(
-                        copy.all(Property.SUBSCRIPTION_ID))
-                .containsExactlyInAnyOrder(1L, 268_435_455L));
+        assertThat(delivered(subscriber))
+                .singleElement()
+                .satisfies(copy ->
+                        assertThat(copy.all(Property.SUBSCRIPTION_ID)).containsExactlyInAnyOrder(1L, 268_435_455L));
     }
 
     @Test

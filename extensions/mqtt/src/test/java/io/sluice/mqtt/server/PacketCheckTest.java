@@ -152,8 +152,9 @@ class PacketCheckTest {
         Socket socket = new Socket().send(Socket.bytes(String.join("", packets)), pieceBytes);
 
         assertThat(socket.failures).isEmpty();
-        assertThat(socket.packets).hasSameSizeAs(packets).allMatch(packet -> packet.decoderResult()
-                .isSuccess());
+        assertThat(socket.packets)
+                .hasSameSizeAs(packets)
+                .allMatch(packet -> packet.decoderResult().isSuccess());
     }
 
     @Test

@@ -75,8 +75,9 @@ class SessionMessagesTest {
         ClientSummary client = new ClientSummary("c", "User:truck", 2, "127.0.0.1", "mqtt", 4, 5, 6, 7, true, false);
         return Stream.of(
                 SessionResponse.Done.INSTANCE,
-                new SessionResponse.Accepted(
-                        true, new Resumption(STATE, Map.of(PARTITION, new OffsetRanges(new long[] {10, 11, 90, 99})))),
+                new SessionResponse.Accepted(true, new Resumption(STATE, Map.of(PARTITION, new OffsetRanges(new long[] {
+                    10, 11, 90, 99
+                })))),
                 new SessionResponse.Described(new Clients.Page(List.of(client), 8, 3, true)),
                 new SessionResponse.Refused(new Reason(Reason.NOT_AUTHORIZED, "No.")),
                 new SessionResponse.Failed(ErrorCode.NOT_COORDINATOR));

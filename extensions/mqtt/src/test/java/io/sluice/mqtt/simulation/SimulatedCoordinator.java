@@ -114,12 +114,11 @@ final class SimulatedCoordinator {
     private SessionRequest withMistake(SessionRequest request) {
         if (request instanceof SessionRequest.Disconnect end
                 && end.expirySeconds() == ModelClient.SHORT_EXPIRY_SECONDS) {
-            long seconds =
-                    switch (world.mistake) {
-                        case ENDS_A_SESSION_EARLY -> end.withWill() ? end.expirySeconds() : 0;
-                        case KEEPS_AN_EXPIRED_SESSION -> 3;
-                        default -> end.expirySeconds();
-                    };
+            long seconds = switch (world.mistake) {
+                case ENDS_A_SESSION_EARLY -> end.withWill() ? end.expirySeconds() : 0;
+                case KEEPS_AN_EXPIRED_SESSION -> 3;
+                default -> end.expirySeconds();
+            };
             return new SessionRequest.Disconnect(end.clientId(), end.owner(), end.state(), seconds, end.withWill());
         } else if (!(request instanceof SessionRequest.Save save)) {
             return request;

@@ -40,9 +40,11 @@ class CasesTest {
     @TestFactory
     Stream<DynamicTest> eachCasePasses() throws IOException {
         return all().stream()
-                .map(given -> DynamicTest.dynamicTest(given.name(), () -> assertThat(CaseRun.failure(given))
-                        .as(given.name())
-                        .isEmpty()));
+                .map(given -> DynamicTest.dynamicTest(
+                        given.name(),
+                        () -> assertThat(CaseRun.failure(given))
+                                .as(given.name())
+                                .isEmpty()));
     }
 
     @Test

@@ -48,24 +48,22 @@ class LossyValuesTest {
 
     /** The schema has one field, as the stream has one column. */
     private static Formats formats(String format, String field) {
-        SchemaSource source =
-                switch (format) {
-                    case "AVRO" ->
-                        new SchemaSource(
-                                SchemaType.AVRO,
-                                "{\"type\":\"record\",\"name\":\"R\",\"fields\":[{\"name\":\"v_0\",\"type\":" + field
-                                        + "}]}",
-                                List.of());
-                    case "PROTOBUF" ->
-                        new SchemaSource(
-                                SchemaType.PROTOBUF,
-                                "package google.protobuf.test; import 'google/protobuf/wrappers.proto';"
-                                        + " import 'google/protobuf/struct.proto'; message R { "
-                                        + (field.contains("=") ? field : "optional " + field + " v_0 = 1;")
-                                        + " }",
-                                List.of());
-                    default -> new SchemaSource(SchemaType.JSON, "{}", List.of());
-                };
+        SchemaSource source = switch (format) {
+            case "AVRO" ->
+                new SchemaSource(
+                        SchemaType.AVRO,
+                        "{\"type\":\"record\",\"name\":\"R\",\"fields\":[{\"name\":\"v_0\",\"type\":" + field + "}]}",
+                        List.of());
+            case "PROTOBUF" ->
+                new SchemaSource(
+                        SchemaType.PROTOBUF,
+                        "package google.protobuf.test; import 'google/protobuf/wrappers.proto';"
+                                + " import 'google/protobuf/struct.proto'; message R { "
+                                + (field.contains("=") ? field : "optional " + field + " v_0 = 1;")
+                                + " }",
+                        List.of());
+            default -> new SchemaSource(SchemaType.JSON, "{}", List.of());
+        };
         RegisteredSchema schema =
                 new RegisteredSchema(0, source.type(), source.parse(reference -> null, SchemaLimits.DEFAULTS, true));
         return new Formats(new OneSchema(schema), Limits.DEFAULT);

@@ -151,12 +151,11 @@ final class Supervision {
     }
 
     private void kill() {
-        String reason =
-                switch (state) {
-                    case STARTING -> "it was not ready within " + timing.startMs() / 1000 + " s";
-                    case RUNNING -> "it has not answered for " + timing.silenceMs() / 1000 + " s";
-                    default -> "it did not stop within " + timing.stopMs() / 1000 + " s";
-                };
+        String reason = switch (state) {
+            case STARTING -> "it was not ready within " + timing.startMs() / 1000 + " s";
+            case RUNNING -> "it has not answered for " + timing.silenceMs() / 1000 + " s";
+            default -> "it did not stop within " + timing.stopMs() / 1000 + " s";
+        };
         unresponsive = state != STOPPING;
         enter(STOPPING, NEVER);
         actions.kill(reason);

@@ -157,13 +157,12 @@ final class RecordsWriter {
         byte[] array = array(bytes);
         int from = from(bytes);
         int length = bytes.remaining();
-        boolean fits =
-                switch (encoding) {
-                    case BASE64 -> true;
-                    case UTF8 -> Utf8.isValid(array, from, length);
-                    case JSON -> isJson(array, from, length);
-                    case SCHEMA -> format == FrameFormat.JSON || isJson(array, from, length);
-                };
+        boolean fits = switch (encoding) {
+            case BASE64 -> true;
+            case UTF8 -> Utf8.isValid(array, from, length);
+            case JSON -> isJson(array, from, length);
+            case SCHEMA -> format == FrameFormat.JSON || isJson(array, from, length);
+        };
         out.writeFieldName(fits ? name : rawName);
         if (!fits || encoding == Encoding.BASE64) {
             out.writeBinary(array, from, length);

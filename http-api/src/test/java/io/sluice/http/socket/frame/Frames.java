@@ -263,9 +263,13 @@ public final class Frames {
 
     public static ObjectNode tree(Positions positions) {
         ObjectNode tree = JSON.createObjectNode();
-        positions.offsets().forEach((partition, offset) -> ((ObjectNode)
-                        (tree.has(partition.topic()) ? tree.get(partition.topic()) : tree.putObject(partition.topic())))
-                .put(Integer.toString(partition.partition()), offset));
+        positions
+                .offsets()
+                .forEach((partition, offset) -> ((ObjectNode)
+                                (tree.has(partition.topic())
+                                        ? tree.get(partition.topic())
+                                        : tree.putObject(partition.topic())))
+                        .put(Integer.toString(partition.partition()), offset));
         return tree;
     }
 
@@ -287,17 +291,16 @@ public final class Frames {
 
     /** Text, JSON or anything, in the middle of an array or off the heap. */
     private static ByteBuffer randomBytes(Random random) {
-        byte[] bytes =
-                switch (random.nextInt(4)) {
-                    case 0 -> "{\"a\": [1, 2.50, \"x\\u00fc\"], \"b\": null}".getBytes(StandardCharsets.UTF_8);
-                    case 1 -> ("\"quotes\" \\ \n € 🙂 " + random.nextInt()).getBytes(StandardCharsets.UTF_8);
-                    case 2 -> "12.5".getBytes(StandardCharsets.UTF_8);
-                    default -> {
-                        byte[] any = new byte[random.nextInt(40)];
-                        random.nextBytes(any);
-                        yield any;
-                    }
-                };
+        byte[] bytes = switch (random.nextInt(4)) {
+            case 0 -> "{\"a\": [1, 2.50, \"x\\u00fc\"], \"b\": null}".getBytes(StandardCharsets.UTF_8);
+            case 1 -> ("\"quotes\" \\ \n € 🙂 " + random.nextInt()).getBytes(StandardCharsets.UTF_8);
+            case 2 -> "12.5".getBytes(StandardCharsets.UTF_8);
+            default -> {
+                byte[] any = new byte[random.nextInt(40)];
+                random.nextBytes(any);
+                yield any;
+            }
+        };
         ByteBuffer buffer = random.nextBoolean()
                 ? ByteBuffer.allocate(bytes.length + 7)
                 : ByteBuffer.allocateDirect(bytes.length + 7);

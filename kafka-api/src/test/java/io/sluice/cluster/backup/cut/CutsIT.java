@@ -239,15 +239,16 @@ class CutsIT {
 
     private List<Long> ends(Cut cut) {
         Map<Integer, Long> ends = new TreeMap<>();
-        cut.partitionsByNode().forEach((node, partitions) -> partitions.stream()
-                .filter(partition -> partition.topicId().equals(topic))
-                .map(TopicPartition::partition)
-                .forEach(index -> ends.put(
-                        index,
-                        cuts(cluster.member(node).node())
-                                .pinned(serial.get(), topic, index)
-                                .orElseThrow()
-                                .endOffset())));
+        cut.partitionsByNode()
+                .forEach((node, partitions) -> partitions.stream()
+                        .filter(partition -> partition.topicId().equals(topic))
+                        .map(TopicPartition::partition)
+                        .forEach(index -> ends.put(
+                                index,
+                                cuts(cluster.member(node).node())
+                                        .pinned(serial.get(), topic, index)
+                                        .orElseThrow()
+                                        .endOffset())));
         return List.copyOf(ends.values());
     }
 

@@ -256,9 +256,11 @@ class BankRestoreIT {
         nodes.close();
         bucket.close();
         try (Stream<Path> objects = Files.walk(folder.resolve("bucket"))) {
-            assertThat(objects.filter(Files::isRegularFile)).isNotEmpty().allSatisfy(object -> assertThat(object)
-                    .content(StandardCharsets.ISO_8859_1)
-                    .doesNotContain(PASSWORD, TestPlugin.SOURCE));
+            assertThat(objects.filter(Files::isRegularFile))
+                    .isNotEmpty()
+                    .allSatisfy(object -> assertThat(object)
+                            .content(StandardCharsets.ISO_8859_1)
+                            .doesNotContain(PASSWORD, TestPlugin.SOURCE));
         }
     }
 

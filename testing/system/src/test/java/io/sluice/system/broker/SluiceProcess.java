@@ -254,8 +254,9 @@ public final class SluiceProcess implements Broker {
     /** Waits until SIGSTOP has taken effect. */
     public void awaitPaused() {
         Path status = Path.of("/proc", Long.toString(pid()), "status");
-        await("the process is paused").pollDelay(Duration.ZERO).until(() -> Files.readString(status)
-                .contains("State:\tT"));
+        await("the process is paused")
+                .pollDelay(Duration.ZERO)
+                .until(() -> Files.readString(status).contains("State:\tT"));
     }
 
     /** Resident memory in bytes, as the kernel counts it. */

@@ -128,12 +128,11 @@ final class TransactionChecks {
         logs.get(source.partition()).entries().forEach((offset, value) -> {
             List<Transaction> found = outputs.getOrDefault(offset, List.of());
             if (found.size() != (offset < committed ? 1 : 0)) {
-                AnomalyKind kind =
-                        switch (found.size()) {
-                            case 0 -> AnomalyKind.OFFSET_WITHOUT_OUTPUT;
-                            case 1 -> AnomalyKind.OUTPUT_WITHOUT_OFFSET;
-                            default -> AnomalyKind.PROCESSED_TWICE;
-                        };
+                AnomalyKind kind = switch (found.size()) {
+                    case 0 -> AnomalyKind.OFFSET_WITHOUT_OUTPUT;
+                    case 1 -> AnomalyKind.OUTPUT_WITHOUT_OFFSET;
+                    default -> AnomalyKind.PROCESSED_TWICE;
+                };
                 findings.add(
                         kind,
                         source.partition(),

@@ -129,12 +129,13 @@ class ClusterToolsIT {
                         .run(""))
                 .contains("Successfully started partition reassignments for moved-0,moved-1");
         // Then
-        await("both have moved").atMost(MOVES_WITHIN).untilAsserted(() -> assertThat(
-                        reassign("--verify", "--reassignment-json-file", plan.toString())
+        await("both have moved")
+                .atMost(MOVES_WITHIN)
+                .untilAsserted(() -> assertThat(reassign("--verify", "--reassignment-json-file", plan.toString())
                                 .run(""))
-                .contains(
-                        "Reassignment of partition moved-0 is completed.",
-                        "Reassignment of partition moved-1 is completed."));
+                        .contains(
+                                "Reassignment of partition moved-0 is completed.",
+                                "Reassignment of partition moved-1 is completed."));
         assertThat(reassign("--list").run("")).contains("No partition reassignments found.");
         assertThat(replicas("moved")).containsExactly(List.of(3, 2), List.of(2, 1));
         assertThat(sluice("consume", "moved").run("")).hasSize(200).contains("line 0", "line 199");
@@ -198,13 +199,15 @@ class ClusterToolsIT {
         // When
         sluice("cluster", "drain", "4", "--undo").run("");
         // Then
-        awaitShare("it has replicas again", of -> assertThat(of.path("replicas").asInt())
-                .isGreaterThanOrEqualTo(9));
+        awaitShare(
+                "it has replicas again",
+                of -> assertThat(of.path("replicas").asInt()).isGreaterThanOrEqualTo(9));
 
         // When
         sluice("cluster", "drain", "4").run("");
-        awaitShare("it is empty again", of -> assertThat(of.path("replicas").asInt())
-                .isZero());
+        awaitShare(
+                "it is empty again",
+                of -> assertThat(of.path("replicas").asInt()).isZero());
         Command.Result early = unregister(4);
         assertThat(fourth.stop()).as("exit code").isZero();
         Command.Result late = await().until(() -> unregister(4), result -> result.exitCode() == 0);

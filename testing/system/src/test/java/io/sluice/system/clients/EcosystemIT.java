@@ -43,15 +43,17 @@ class EcosystemIT {
 
     @BeforeAll
     static void start() {
-        cluster = CLUSTERS.start(3, builder -> builder.set("default.replication.factor", 3)
-                .set("min.insync.replicas", 2)
-                .set("group.streams.min.heartbeat.interval.ms", 500)
-                .set("group.streams.heartbeat.interval.ms", 500)
-                .set("group.streams.min.session.timeout.ms", 6000)
-                .set("group.streams.session.timeout.ms", 6000)
-                .set("group.streams.initial.rebalance.delay.ms", 0)
-                .set("offsets.topic.num.partitions", 3)
-                .set("transaction.state.log.num.partitions", 3));
+        cluster = CLUSTERS.start(
+                3,
+                builder -> builder.set("default.replication.factor", 3)
+                        .set("min.insync.replicas", 2)
+                        .set("group.streams.min.heartbeat.interval.ms", 500)
+                        .set("group.streams.heartbeat.interval.ms", 500)
+                        .set("group.streams.min.session.timeout.ms", 6000)
+                        .set("group.streams.session.timeout.ms", 6000)
+                        .set("group.streams.initial.rebalance.delay.ms", 0)
+                        .set("offsets.topic.num.partitions", 3)
+                        .set("transaction.state.log.num.partitions", 3));
         reference = new Reference(cluster.bootstrap());
     }
 

@@ -44,11 +44,12 @@ class FirstPipelineIT {
 
                 // When sign-ups come in and both have read all there is
                 var produced = signups(broker, EACH);
-                await().atMost(Duration.ofSeconds(90)).untilAsserted(() -> assertThat(Stream.of(first, second)
-                                .mapToInt(member -> member.records().size())
-                                .sum())
-                        .as(first.said() + second.said())
-                        .isEqualTo(USERS * EACH));
+                await().atMost(Duration.ofSeconds(90))
+                        .untilAsserted(() -> assertThat(Stream.of(first, second)
+                                        .mapToInt(member -> member.records().size())
+                                        .sum())
+                                .as(first.said() + second.said())
+                                .isEqualTo(USERS * EACH));
                 first.stop();
                 second.stop();
 
@@ -74,8 +75,9 @@ class FirstPipelineIT {
                     .add(JSON.readTree(r.value()).get("attempt").asInt());
         }
         var inOrder = Stream.iterate(0, n -> n + 1).limit(EACH).toList();
-        assertThat(attempts).hasSize(USERS).allSatisfy((user, seen) -> assertThat(seen)
-                .isEqualTo(inOrder));
+        assertThat(attempts)
+                .hasSize(USERS)
+                .allSatisfy((user, seen) -> assertThat(seen).isEqualTo(inOrder));
     }
 
     private static List<String> signups(Broker broker, int each) {

@@ -32,7 +32,8 @@ class FlinkAndSparkIT {
     @BeforeEach
     void start() {
         cluster = clusters.start(
-                3, builder -> NodeSettings.of(Map.of("default.replication.factor", "3", "min.insync.replicas", "2"))
+                3,
+                builder -> NodeSettings.of(Map.of("default.replication.factor", "3", "min.insync.replicas", "2"))
                         .forEach(builder::set));
         reference = new Reference(cluster.bootstrap());
     }

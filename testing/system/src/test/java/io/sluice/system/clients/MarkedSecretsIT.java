@@ -96,8 +96,9 @@ class MarkedSecretsIT {
                         "can't be changed while"))
                 .as("signs that the search covers the audit log, metrics, settings and errors")
                 .allMatch(sign -> seen.stream().anyMatch(text -> text.contains(sign)));
-        assertThat(seen.stream().flatMap(String::lines).filter(line -> secrets.stream()
-                        .anyMatch(line::contains)))
+        assertThat(seen.stream()
+                        .flatMap(String::lines)
+                        .filter(line -> secrets.stream().anyMatch(line::contains)))
                 .isEmpty();
     }
 

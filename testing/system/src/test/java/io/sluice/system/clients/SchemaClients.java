@@ -34,10 +34,7 @@ final class SchemaClients implements AutoCloseable {
         Path interpreter = Installed.folder("confluent-kafka-2.14").resolve("bin/python");
         node = new Daemon(
                 "schemas-node",
-                Command.of(
-                                "node",
-                                file("clients.cjs").toString())
-                        .withEnvironment("NODE_PATH", modules.toString()));
+                Command.of("node", file("clients.cjs").toString()).withEnvironment("NODE_PATH", modules.toString()));
         python = new Daemon(
                 "schemas-python",
                 Command.of(interpreter.toString(), file("client.py").toString()));

@@ -143,12 +143,11 @@ final class SecuredBroker implements AutoCloseable {
     }
 
     private static String module(String mechanism) {
-        String name =
-                switch (mechanism) {
-                    case "PLAIN" -> "plain.Plain";
-                    case "OAUTHBEARER" -> "oauthbearer.OAuthBearer";
-                    default -> "scram.Scram";
-                };
+        String name = switch (mechanism) {
+            case "PLAIN" -> "plain.Plain";
+            case "OAUTHBEARER" -> "oauthbearer.OAuthBearer";
+            default -> "scram.Scram";
+        };
         return "org.apache.kafka.common.security." + name + "LoginModule required";
     }
 

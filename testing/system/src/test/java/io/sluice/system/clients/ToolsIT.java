@@ -118,8 +118,9 @@ class ToolsIT {
 
         groups("--delete-offsets", "--group", group, "--topic", topic).run("");
         assertThat(groups("--delete", "--group", group).tryRun("").toString())
-                .satisfiesAnyOf(text -> assertThat(text).contains("successful"), text -> assertThat(text)
-                        .contains("GroupIdNotFoundException"));
+                .satisfiesAnyOf(
+                        text -> assertThat(text).contains("successful"),
+                        text -> assertThat(text).contains("GroupIdNotFoundException"));
         assertThat(groups("--list").run("")).doesNotContain(group);
     }
 

@@ -87,7 +87,8 @@ class GroupFailoverIT {
                         },
                         group -> group.groupState() == GroupState.STABLE
                                 && group.members().size() == members
-                                && consumers.stream().noneMatch(consumer -> consumer.assignment()
-                                        .isEmpty()));
+                                && consumers.stream()
+                                        .noneMatch(consumer ->
+                                                consumer.assignment().isEmpty()));
     }
 }

@@ -91,10 +91,12 @@ class GrowthIT {
         }
         for (int id : nodes) {
             TestNode node = cluster.node(id);
-            await(node + " is empty").atMost(WITHIN).untilAsserted(() -> assertThat(node.get("/v1/nodes")
-                            .at("/nodes/" + (id - 1) + "/replicas")
-                            .asInt(-1))
-                    .isZero());
+            await(node + " is empty")
+                    .atMost(WITHIN)
+                    .untilAsserted(() -> assertThat(node.get("/v1/nodes")
+                                    .at("/nodes/" + (id - 1) + "/replicas")
+                                    .asInt(-1))
+                            .isZero());
         }
         for (int node : nodes) {
             assertThat(cluster.node(node).stop()).isZero();

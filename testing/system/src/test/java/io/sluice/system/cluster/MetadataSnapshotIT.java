@@ -46,7 +46,8 @@ class MetadataSnapshotIT {
     @BeforeAll
     void start() {
         cluster = CLUSTERS.start(
-                3, builder -> builder.set("metadata.log.max.record.bytes.between.snapshots", BYTES_BETWEEN)
+                3,
+                builder -> builder.set("metadata.log.max.record.bytes.between.snapshots", BYTES_BETWEEN)
                         .set("log.retention.check.interval.ms", 1_000));
     }
 

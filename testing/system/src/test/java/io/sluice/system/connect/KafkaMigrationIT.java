@@ -148,8 +148,9 @@ class KafkaMigrationIT {
                 .withEnvironment("JAVA_TOOL_OPTIONS", ConnectNode.QUICK_JVM)
                 .run("");
         kafka = ProcessHandle.of(Long.parseLong(pid.get(0))).orElseThrow();
-        await("Kafka's port").ignoreExceptions().untilAsserted(() -> new Socket(InetAddress.getLoopbackAddress(), port)
-                .close());
+        await("Kafka's port")
+                .ignoreExceptions()
+                .untilAsserted(() -> new Socket(InetAddress.getLoopbackAddress(), port).close());
         return "127.0.0.1:" + port;
     }
 }

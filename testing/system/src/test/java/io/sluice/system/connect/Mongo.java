@@ -58,8 +58,9 @@ public final class Mongo implements AutoCloseable {
     }
 
     private void awaitPrimary() {
-        server.awaiting("a primary").ignoreExceptions().until(() -> database("admin")
-                .runCommand(new Document("hello", 1))
-                .getBoolean("isWritablePrimary"));
+        server.awaiting("a primary")
+                .ignoreExceptions()
+                .until(() ->
+                        database("admin").runCommand(new Document("hello", 1)).getBoolean("isWritablePrimary"));
     }
 }

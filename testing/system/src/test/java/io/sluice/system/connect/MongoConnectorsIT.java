@@ -344,8 +344,9 @@ class MongoConnectorsIT {
     }
 
     private static void awaitDocuments(String collection, List<BsonDocument> expected) {
-        sluice.awaiting().untilAsserted(() -> assertThat(documents(collection("copy", collection)))
-                .isEqualTo(expected));
+        sluice.awaiting()
+                .untilAsserted(() ->
+                        assertThat(documents(collection("copy", collection))).isEqualTo(expected));
     }
 
     private static List<BsonDocument> documents(MongoCollection<BsonDocument> collection) {

@@ -49,9 +49,10 @@ abstract class RefusalCases {
             "6", "{'price':600}"
         });
         awaitMetric("refused_records{connector=\"prices\"", 6);
-        sluice.awaiting().untilAsserted(() -> assertThat(node.get("/metrics").body())
-                .containsPattern("reason=\"check\",table=\"[\\w.]*prices\",topic=\"prices\"} 5")
-                .contains("reason=\"converter\",table=\"\",topic=\"prices\"} 1"));
+        sluice.awaiting()
+                .untilAsserted(() -> assertThat(node.get("/metrics").body())
+                        .containsPattern("reason=\"check\",table=\"[\\w.]*prices\",topic=\"prices\"} 5")
+                        .contains("reason=\"converter\",table=\"\",topic=\"prices\"} 1"));
         assertThat(entry("prices").at("/refusals/0/reason").asText())
                 .contains("prices-0@8", "table ", "check constraint");
         sql("ALTER TABLE prices DROP CONSTRAINT small");
@@ -158,8 +159,9 @@ abstract class RefusalCases {
                 END $$;
                 CREATE TRIGGER hold BEFORE INSERT ON hasty FOR EACH ROW EXECUTE FUNCTION hold();""");
         call("POST", "hasty/refused/redelivery");
-        sluice.awaiting().until(() -> !sql("SELECT 1 FROM pg_stat_activity WHERE wait_event = 'PgSleep'")
-                .isEmpty());
+        sluice.awaiting()
+                .until(() -> !sql("SELECT 1 FROM pg_stat_activity WHERE wait_event = 'PgSleep'")
+                        .isEmpty());
 
         // When
         call("PUT", "hasty/resume");
@@ -281,9 +283,10 @@ abstract class RefusalCases {
 
     private JsonNode redeliver(String name, String query) {
         call("POST", name + "/refused/redelivery" + query);
-        return sluice.awaiting().until(() -> call("GET", name + "/refused/redelivery"), job -> !job.path("state")
-                .asText()
-                .equals("RUNNING"));
+        return sluice.awaiting()
+                .until(
+                        () -> call("GET", name + "/refused/redelivery"),
+                        job -> !job.path("state").asText().equals("RUNNING"));
     }
 
     private JsonNode call(String method, String path) {
@@ -297,8 +300,9 @@ abstract class RefusalCases {
     }
 
     private void awaitMetric(String series, double value) {
-        sluice.awaiting().untilAsserted(() -> assertThat(node.metric("sluice_connector_" + series))
-                .isEqualTo(value));
+        sluice.awaiting()
+                .untilAsserted(() ->
+                        assertThat(node.metric("sluice_connector_" + series)).isEqualTo(value));
     }
 
     private JsonNode entry(String name) {

@@ -211,8 +211,9 @@ abstract class RemedyCases {
     }
 
     private String awaitText(String connector, String member, String... words) {
-        return await().until(() -> overview(connector), entry -> Stream.of(words)
-                        .allMatch(entry.at(member).toString()::contains))
+        return await().until(
+                        () -> overview(connector),
+                        entry -> Stream.of(words).allMatch(entry.at(member).toString()::contains))
                 .at(member)
                 .asText();
     }

@@ -104,8 +104,9 @@ abstract class SourceCheckCases {
         assertThat(sql(PUBLISHED)).containsExactly("later", "leaf");
         assertThat(sluice.node.get("/v1/topics/unlisted.public.parted").status())
                 .isEqualTo(404);
-        sluice.awaiting().untilAsserted(() -> assertThat(sluice.node.metric("sluice_connector_slot_retained_bytes"))
-                .isNotNegative());
+        sluice.awaiting()
+                .untilAsserted(() -> assertThat(sluice.node.metric("sluice_connector_slot_retained_bytes"))
+                        .isNotNegative());
         assertThat(sluice.node.metric("sluice_connector_faults")).isNotNegative();
     }
 
@@ -217,8 +218,9 @@ abstract class SourceCheckCases {
                     INSERT INTO later VALUES (2);
                     WHILE NOT EXISTS (SELECT FROM gate) LOOP PERFORM pg_sleep(0.05); END LOOP;
                 END $$"""), OwnThread::start);
-        sluice.awaiting().until(() -> !sql("SELECT 1 FROM pg_locks WHERE relation = 'later'::regclass")
-                .isEmpty());
+        sluice.awaiting()
+                .until(() -> !sql("SELECT 1 FROM pg_locks WHERE relation = 'later'::regclass")
+                        .isEmpty());
 
         // When
         var added = sluice.node.sluice("connect", "configure", name, "--add-tables", "later");

@@ -54,7 +54,8 @@ class CutOffIT {
     }
 
     private static void awaitHealth(TestNode node, String... lines) {
-        Awaitility.await("health of " + node).atMost(SOON).untilAsserted(() -> assertThat(node.health())
-                .contains(lines));
+        Awaitility.await("health of " + node)
+                .atMost(SOON)
+                .untilAsserted(() -> assertThat(node.health()).contains(lines));
     }
 }

@@ -108,14 +108,13 @@ final class Faults {
     /** The leader of a partition, the controller, the coordinator of a group or of a transaction, or just any node. */
     private TestNode victim(FaultKind kind) {
         TestNode any = pick(cluster.nodes().stream().filter(kind::canHit).toList());
-        Optional<TestNode> leader =
-                switch (random.nextInt(5)) {
-                    case 0 -> leaders.ofPartition(random.nextInt(leaders.partitions()));
-                    case 1 -> leaders.ofMetadata();
-                    case 2 -> leaders.ofGroup(pick(workload.groups()));
-                    case 3 -> leaders.ofTransaction(pick(workload.transactionalIds()));
-                    default -> Optional.empty();
-                };
+        Optional<TestNode> leader = switch (random.nextInt(5)) {
+            case 0 -> leaders.ofPartition(random.nextInt(leaders.partitions()));
+            case 1 -> leaders.ofMetadata();
+            case 2 -> leaders.ofGroup(pick(workload.groups()));
+            case 3 -> leaders.ofTransaction(pick(workload.transactionalIds()));
+            default -> Optional.empty();
+        };
         return leader.filter(kind::canHit).orElse(any);
     }
 

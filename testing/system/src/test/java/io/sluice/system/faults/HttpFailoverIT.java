@@ -91,10 +91,12 @@ class HttpFailoverIT {
     }
 
     private void start(int replicas) throws Exception {
-        cluster = clusters.start(NODES, builder -> builder.set("share.coordinator.state.topic.num.partitions", NODES)
-                .set("offsets.topic.num.partitions", NODES)
-                .set("transaction.state.log.num.partitions", NODES)
-                .set("group.share.record.lock.duration.ms", 15_000));
+        cluster = clusters.start(
+                NODES,
+                builder -> builder.set("share.coordinator.state.topic.num.partitions", NODES)
+                        .set("offsets.topic.num.partitions", NODES)
+                        .set("transaction.state.log.num.partitions", NODES)
+                        .set("group.share.record.lock.duration.ms", 15_000));
         try (Admin admin = cluster.admin()) {
             // The first queue and the writer create the internal topics.
             createQueue(admin, "first", NODES);

@@ -39,9 +39,10 @@ class MissingReplicasIT {
 
     /** Waits until so many partitions go on without a replica. */
     private static void awaitMissing(TestNode seen, long partitions) {
-        await("partitions without a replica").atMost(WITHIN).untilAsserted(() -> assertThat(
-                        seen.metric("sluice_partitions_missing_replicas"))
-                .isEqualTo((double) partitions));
+        await("partitions without a replica")
+                .atMost(WITHIN)
+                .untilAsserted(() -> assertThat(seen.metric("sluice_partitions_missing_replicas"))
+                        .isEqualTo((double) partitions));
     }
 
     private static void killAndGoOn(TestNode node, Workload workload, String what) {
@@ -129,10 +130,13 @@ class MissingReplicasIT {
     private static Map<String, List<List<Integer>>> replicas(TestCluster cluster) throws Exception {
         try (Admin admin = cluster.admin()) {
             return admin.describeTopics(List.of(TOPIC, "__consumer_offsets")).allTopicNames().get().values().stream()
-                    .collect(Collectors.toMap(TopicDescription::name, topic -> topic.partitions().stream()
-                            .map(partition ->
-                                    partition.replicas().stream().map(Node::id).toList())
-                            .toList()));
+                    .collect(Collectors.toMap(
+                            TopicDescription::name,
+                            topic -> topic.partitions().stream()
+                                    .map(partition -> partition.replicas().stream()
+                                            .map(Node::id)
+                                            .toList())
+                                    .toList()));
         }
     }
 }

@@ -101,9 +101,11 @@ class PowerCutIT {
     private List<Endpoints> start(int nodes) {
         List<Integer> mqtt = ReservedPorts.next(nodes);
         // Each start renews the sessions of the queue's earlier workers, and no node runs until they expire.
-        cluster = clusters.make(nodes, builder -> builder.onLoopback()
-                .set("group.share.max.size", 1_000)
-                .setEach("sluice.mqtt.listen", node -> "127.0.0.1:" + mqtt.get(node - 1)));
+        cluster = clusters.make(
+                nodes,
+                builder -> builder.onLoopback()
+                        .set("group.share.max.size", 1_000)
+                        .setEach("sluice.mqtt.listen", node -> "127.0.0.1:" + mqtt.get(node - 1)));
         cluster.nodes().forEach(TestNode::useLoopDisk);
         Requirement.check(
                 "root, loop devices, mkfs.ext4 and Python",

@@ -48,10 +48,12 @@ class RandomFaultsIT {
         System.out.println("seed " + seed + " (repeat with -Dsluice.seed=" + seed + ")");
         // Given
         int nodes = Integer.getInteger("sluice.nodes", 3);
-        TestCluster cluster = clusters.make(nodes, builder -> builder.withStore()
-                .set("sluice.tier.s3.timeout.ms", 2_000) // a slow store misses some deadlines
-                .set("transaction.state.log.num.partitions", 6)
-                .set("offsets.topic.num.partitions", 6));
+        TestCluster cluster = clusters.make(
+                nodes,
+                builder -> builder.withStore()
+                        .set("sluice.tier.s3.timeout.ms", 2_000) // a slow store misses some deadlines
+                        .set("transaction.state.log.num.partitions", 6)
+                        .set("offsets.topic.num.partitions", 6));
         // Disks in memory can run full. The last node gets an ext4, which can be slow or lose power.
         cluster.nodes().subList(0, nodes - 1).forEach(TestNode::useMemoryDisk);
         cluster.node(nodes).useLoopDisk();

@@ -84,9 +84,10 @@ record SegmentFaults(TestNode node, Random random) {
 
     /** Has all nodes check their logs, and waits until none has damage. */
     static void awaitRepairs(TestNode asked) {
-        await("all nodes scrub").atMost(WITHIN).ignoreExceptions().until(() -> asked.post(SCRUB, "{}")
-                .required("missing")
-                .isEmpty());
+        await("all nodes scrub")
+                .atMost(WITHIN)
+                .ignoreExceptions()
+                .until(() -> asked.post(SCRUB, "{}").required("missing").isEmpty());
         await("all damage is repaired").atMost(WITHIN).ignoreExceptions().untilAsserted(() -> {
             JsonNode report = asked.get(SCRUB);
             assertThat(report.required("missing")).isEmpty();

@@ -78,8 +78,9 @@ class StarvedIT {
     private static void assertTogether(TestCluster cluster) {
         cluster.heal();
         for (TestNode node : cluster.nodes()) {
-            await("health of " + node).atMost(WITHIN).untilAsserted(() -> assertThat(node.health())
-                    .contains("ready=yes"));
+            await("health of " + node)
+                    .atMost(WITHIN)
+                    .untilAsserted(() -> assertThat(node.health()).contains("ready=yes"));
             assertThat(node.starts()).as("starts of %s", node).isEqualTo(1);
         }
         assertThat(cluster.log()).doesNotContain("a majority of the voters can't reach it", "was declared dead");

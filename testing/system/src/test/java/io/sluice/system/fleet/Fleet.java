@@ -91,8 +91,9 @@ final class Fleet implements AutoCloseable {
     /** The cluster runs one job at a time, and a scheduled backup can start at any moment. */
     private String backupJob(String words) {
         Command.Result result = awaiting("backup " + words)
-                .until(() -> LoadedCli.tryRun(asAdministrator("backup " + words)), tried -> !tried.errors()
-                        .contains("Try again when it has ended"));
+                .until(
+                        () -> LoadedCli.tryRun(asAdministrator("backup " + words)),
+                        tried -> !tried.errors().contains("Try again when it has ended"));
         assertThat(result.exitCode()).as("exit code of %s", result).isZero();
         return String.join("\n", result.lines());
     }

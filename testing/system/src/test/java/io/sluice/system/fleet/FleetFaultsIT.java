@@ -40,20 +40,22 @@ class FleetFaultsIT {
         // Given
         ConnectNode.command("connect", "install", "jdbc", "--data", folder.toString())
                 .run("");
-        TestCluster cluster = clusters.make(3, builder -> builder.secured()
-                .withMqtt()
-                .withStore()
-                .withQuickSql()
-                .set("sluice.connect.java.options", JvmOptions.CONNECT)
-                .set("sluice.connect.plugin.path", folder.resolve("connect/plugins"))
-                .set("sluice.mqtt.publish.linger.ms", 20)
-                .set("sluice.tier.upload.ms", 10_000)
-                .set("sluice.tier.s3.timeout.ms", 2_000)
-                .set("log.retention.check.interval.ms", 2_000)
-                .set("sluice.backup.key", "a-key-that-only-the-operator-of-the-fleet-has")
-                .set("sluice.backup.pause.max.ms", 20_000)
-                .set("sluice.backup.interval.ms", 90_000)
-                .set("sluice.backup.retention.ms", 300_000));
+        TestCluster cluster = clusters.make(
+                3,
+                builder -> builder.secured()
+                        .withMqtt()
+                        .withStore()
+                        .withQuickSql()
+                        .set("sluice.connect.java.options", JvmOptions.CONNECT)
+                        .set("sluice.connect.plugin.path", folder.resolve("connect/plugins"))
+                        .set("sluice.mqtt.publish.linger.ms", 20)
+                        .set("sluice.tier.upload.ms", 10_000)
+                        .set("sluice.tier.s3.timeout.ms", 2_000)
+                        .set("log.retention.check.interval.ms", 2_000)
+                        .set("sluice.backup.key", "a-key-that-only-the-operator-of-the-fleet-has")
+                        .set("sluice.backup.pause.max.ms", 20_000)
+                        .set("sluice.backup.interval.ms", 90_000)
+                        .set("sluice.backup.retention.ms", 300_000));
         cluster.nodes().forEach(TestNode::useLoopDisk);
         cluster.start();
         try (var postgres = new Postgres(database, cluster.testHost());
@@ -74,11 +76,13 @@ class FleetFaultsIT {
             long reads = cluster.segmentReads();
             System.out.println(fleet.check());
             assertThat(cluster.segmentReads()).as("reads from the store").isGreaterThan(reads);
-            await("a scheduled backup").atMost(Duration.ofMinutes(4)).untilAsserted(() -> assertThat(ConnectNode.JSON
-                            .readTree(fleet.sluice("backup list --json"))
-                            .get("backups")
-                            .findValuesAsText("name"))
-                    .anyMatch(name -> !name.startsWith("fault-")));
+            await("a scheduled backup")
+                    .atMost(Duration.ofMinutes(4))
+                    .untilAsserted(() -> assertThat(ConnectNode.JSON
+                                    .readTree(fleet.sluice("backup list --json"))
+                                    .get("backups")
+                                    .findValuesAsText("name"))
+                            .anyMatch(name -> !name.startsWith("fault-")));
             fleet.backUp("last");
         }
     }

@@ -73,8 +73,7 @@ final class NewUser {
         String address = "http://127.0.0.1:8000/" + example;
         String code = Files.readString(Checkout.file("examples/" + example));
         assertThat(text).contains(address, code.substring(code.indexOf("<script")));
-        return type("node --no-warnings " + Installed.program("browser/without-browser.mjs")
-                + " " + address);
+        return type("node --no-warnings " + Installed.program("browser/without-browser.mjs") + " " + address);
     }
 
     /** Sets a variable for all later terminals. */

@@ -39,10 +39,12 @@ class EventTimeIT {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = CLUSTERS.start(1, builder -> builder.voters(1)
-                .set("log.retention.ms", "8888888888")
-                .set("sluice.sql.fetch.bytes.max", 2 << 20)
-                .withQuickSql());
+        cluster = CLUSTERS.start(
+                1,
+                builder -> builder.voters(1)
+                        .set("log.retention.ms", "8888888888")
+                        .set("sluice.sql.fetch.bytes.max", 2 << 20)
+                        .withQuickSql());
         sql = new SqlNode(cluster.node(1));
         // A stall is reported after twenty seconds, which pass during the other tests.
         sql.run(stream("rates", 1) + stream("trades", 1) + """

@@ -68,10 +68,11 @@ class QueryPlacementIT {
             process.onExit().join();
 
             // Then
-            await().atMost(HALF_A_SESSION).untilAsserted(() -> assertThat(members(admin, PROCESSES))
-                    .as("it has left, so nobody waits for its session")
-                    .filteredOn(member -> before.contains(member.consumerId()))
-                    .hasSize(1));
+            await().atMost(HALF_A_SESSION)
+                    .untilAsserted(() -> assertThat(members(admin, PROCESSES))
+                            .as("it has left, so nobody waits for its session")
+                            .filteredOn(member -> before.contains(member.consumerId()))
+                            .hasSize(1));
             awaitDescribed();
         }
     }

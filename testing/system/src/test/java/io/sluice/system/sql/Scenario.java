@@ -101,17 +101,15 @@ record Scenario(
                 hasGrace && kind != Kind.OVER && !kind.sources().contains("t");
         Set<Trait> traits = EnumSet.noneOf(Trait.class);
         for (Trait trait : Trait.values()) {
-            int percent =
-                    switch (trait) {
-                        case DISORDER -> toleratesDisorder ? 50 : 0;
-                        // Another query may move a late row to a partition in which it is not late.
-                        case LATE_ROWS -> toleratesDisorder && dependsOnTime(kind) && chain == Chain.NONE ? 60 : 0;
-                        case FUTURE_ROW ->
-                            dependsOnTime(kind) || !kind.sources().contains("t") ? 30 : 0;
-                        case KEYLESS_ROWS -> 40;
-                        case TIME_COLUMN, NO_CACHE -> 25;
-                        case LIVE_QUERY, PAUSE_FIRST, PAUSE_LAST -> 12;
-                    };
+            int percent = switch (trait) {
+                case DISORDER -> toleratesDisorder ? 50 : 0;
+                // Another query may move a late row to a partition in which it is not late.
+                case LATE_ROWS -> toleratesDisorder && dependsOnTime(kind) && chain == Chain.NONE ? 60 : 0;
+                case FUTURE_ROW -> dependsOnTime(kind) || !kind.sources().contains("t") ? 30 : 0;
+                case KEYLESS_ROWS -> 40;
+                case TIME_COLUMN, NO_CACHE -> 25;
+                case LIVE_QUERY, PAUSE_FIRST, PAUSE_LAST -> 12;
+            };
             if (random.nextInt(100) < percent) {
                 traits.add(trait);
             }

@@ -131,12 +131,11 @@ final class ScenarioInput {
     }
 
     private int endOfBurst(int number) {
-        int history =
-                switch (scenario.arrival()) {
-                    case HISTORY -> entries.size();
-                    case BOTH -> entries.size() * 2 / 3;
-                    case LIVE -> 0;
-                };
+        int history = switch (scenario.arrival()) {
+            case HISTORY -> entries.size();
+            case BOTH -> entries.size() * 2 / 3;
+            case LIVE -> 0;
+        };
         return history + (entries.size() - history) * number / (BURSTS - 1);
     }
 

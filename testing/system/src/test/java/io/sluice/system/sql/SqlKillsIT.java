@@ -104,10 +104,11 @@ class SqlKillsIT {
                 "SELECT n, amount, reply FROM answered", joined());
         assertThat(batch.values()).noneMatch(List::isEmpty);
         for (TestNode node : cluster.nodes()) {
-            batch.forEach((lookup, rows) -> await().atMost(RECOVERY).untilAsserted(() -> assertThat(
-                            on(node.id()).rows(lookup).stream().sorted())
-                    .as(lookup)
-                    .isEqualTo(rows.stream().sorted().toList())));
+            batch.forEach((lookup, rows) -> await().atMost(RECOVERY)
+                    .untilAsserted(
+                            () -> assertThat(on(node.id()).rows(lookup).stream().sorted())
+                                    .as(lookup)
+                                    .isEqualTo(rows.stream().sorted().toList())));
         }
     }
 

@@ -43,16 +43,18 @@ class SqlLimitsIT {
 
     @BeforeAll
     static void start() throws Exception {
-        sql = new SqlNode(CLUSTERS.start(1, builder -> builder.voters(1)
-                        .withQuickSql()
-                        .set("sluice.sql.request.bytes.max", 200_000)
-                        .set("sluice.sql.statements.max", 5)
-                        .set("sluice.sql.catalog.bytes.max", 300_000)
-                        .set("sluice.sql.queries.per.user.max", 1)
-                        .set("sluice.sql.live.per.user.max", 2)
-                        .set("sluice.sql.lookups.max", 2)
-                        .set("sluice.sql.lookup.timeout.ms", 90_000)
-                        .set("sluice.sql.result.bytes.max", 150_000))
+        sql = new SqlNode(CLUSTERS.start(
+                        1,
+                        builder -> builder.voters(1)
+                                .withQuickSql()
+                                .set("sluice.sql.request.bytes.max", 200_000)
+                                .set("sluice.sql.statements.max", 5)
+                                .set("sluice.sql.catalog.bytes.max", 300_000)
+                                .set("sluice.sql.queries.per.user.max", 1)
+                                .set("sluice.sql.live.per.user.max", 2)
+                                .set("sluice.sql.lookups.max", 2)
+                                .set("sluice.sql.lookup.timeout.ms", 90_000)
+                                .set("sluice.sql.result.bytes.max", 150_000))
                 .node(1));
         sql.run(
                 "CREATE STREAM notes (at BIGINT, text STRING) WITH (kafka_topic = 'notes', partitions = 1, value_format = 'JSON', timestamp = 'at')");

@@ -324,9 +324,10 @@ class SqlSecurityIT {
                 "root",
                 "ALTER TABLE ann_out OWNER TO cy;",
                 "User:cy needs READ on the topic ann_in, WRITE on the topic ann_out");
-        assertThat(List.of("nobody", "'Engine:sql'", "''")).allSatisfy(user -> assertThat(
-                        sql("root", "REASSIGN OWNED BY ann TO " + user).body())
-                .contains("There is no user"));
+        assertThat(List.of("nobody", "'Engine:sql'", "''"))
+                .allSatisfy(user -> assertThat(
+                                sql("root", "REASSIGN OWNED BY ann TO " + user).body())
+                        .contains("There is no user"));
 
         assertThat(query("ANN_OUT").get("owner").asText()).isEqualTo("User:ann");
     }

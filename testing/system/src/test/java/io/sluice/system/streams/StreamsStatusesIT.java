@@ -190,7 +190,8 @@ class StreamsStatusesIT {
     }
 
     private void awaitStatus(Instance instance, int code, String... details) {
-        instance.awaiting().untilAsserted(() -> assertThat(log.containing("(" + code + ") "))
-                .anyMatch(line -> Stream.of(details).allMatch(line::contains)));
+        instance.awaiting()
+                .untilAsserted(() -> assertThat(log.containing("(" + code + ") "))
+                        .anyMatch(line -> Stream.of(details).allMatch(line::contains)));
     }
 }

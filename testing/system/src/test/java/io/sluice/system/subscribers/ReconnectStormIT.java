@@ -105,7 +105,8 @@ class ReconnectStormIT {
     }
 
     private void awaitSockets(TestNode node, int count) {
-        await(count + " sockets of " + node).atMost(BACK_WITHIN).untilAsserted(() -> assertThat(sockets.of(node))
-                .isEqualTo(count));
+        await(count + " sockets of " + node)
+                .atMost(BACK_WITHIN)
+                .untilAsserted(() -> assertThat(sockets.of(node)).isEqualTo(count));
     }
 }

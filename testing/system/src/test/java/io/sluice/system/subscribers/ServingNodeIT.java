@@ -158,9 +158,11 @@ class ServingNodeIT {
     @Timeout(300)
     @Tag("soak")
     void aNodeThatStopsSaysByeAndSluiceClientGoesOnElsewhere() throws Exception {
-        stopWhileItReads(nodes -> SubscriberProcess.java(TOPIC, nodes), (reader, others) -> reader.said("lost").stream()
-                .filter(lost -> lost.text().contains("asked the client to reconnect"))
-                .toList());
+        stopWhileItReads(
+                nodes -> SubscriberProcess.java(TOPIC, nodes),
+                (reader, others) -> reader.said("lost").stream()
+                        .filter(lost -> lost.text().contains("asked the client to reconnect"))
+                        .toList());
     }
 
     private interface Byes {

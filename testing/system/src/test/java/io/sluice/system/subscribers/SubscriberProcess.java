@@ -113,8 +113,7 @@ final class SubscriberProcess implements AutoCloseable {
     }
 
     private static SubscriberProcess node(String program, String... arguments) throws IOException {
-        List<String> command =
-                new ArrayList<>(List.of("node", "--no-warnings", program(program)));
+        List<String> command = new ArrayList<>(List.of("node", "--no-warnings", program(program)));
         command.addAll(List.of(arguments));
         return new SubscriberProcess(command);
     }

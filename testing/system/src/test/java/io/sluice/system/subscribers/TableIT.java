@@ -49,8 +49,9 @@ class TableIT {
     @Timeout(600)
     void tablesEqualAFoldOfTheTopicThroughCompactionAbortsAndAKilledLeader(@TempDir Path folder) throws Exception {
         // Given: a compacted log that ends with an open transaction
-        TestCluster cluster = clusters.start(3, builder -> builder.set("log.cleaner.backoff.ms", 100)
-                .set("transaction.state.log.num.partitions", 1));
+        TestCluster cluster = clusters.start(
+                3,
+                builder -> builder.set("log.cleaner.backoff.ms", 100).set("transaction.state.log.num.partitions", 1));
         try (Admin admin = cluster.admin();
                 ChangingKeys keys = new ChangingKeys(cluster.bootstrap())) {
             admin.createTopics(List.of(ChangingKeys.topic())).all().get();

@@ -86,8 +86,9 @@ public final class OffsetFencing {
 
     private static boolean ownsSince(
             EpochGroup group, EpochMember member, int epoch, Collection<PartitionKey> partitions) {
-        return partitions.stream().allMatch(key -> assignedAs(group, key.topic()).stream()
-                .anyMatch(id -> member.current.since(id, key.partition(), Integer.MAX_VALUE) <= epoch));
+        return partitions.stream()
+                .allMatch(key -> assignedAs(group, key.topic()).stream()
+                        .anyMatch(id -> member.current.since(id, key.partition(), Integer.MAX_VALUE) <= epoch));
     }
 
     /** In a streams group, a partition belongs to the active task that reads it. */

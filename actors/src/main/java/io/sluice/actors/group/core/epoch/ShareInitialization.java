@@ -134,8 +134,9 @@ final class ShareInitialization {
     }
 
     private Optional<Topic> existing(EpochGroup group, UUID topicId) {
-        return context.cluster().topic(group.shareTopics().names().get(topicId)).filter(topic -> topic.id()
-                .equals(topicId));
+        return context.cluster()
+                .topic(group.shareTopics().names().get(topicId))
+                .filter(topic -> topic.id().equals(topicId));
     }
 
     private Map<Topic, Map<Integer, Long>> missing(EpochGroup group) {

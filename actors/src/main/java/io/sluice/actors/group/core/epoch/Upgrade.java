@@ -57,8 +57,9 @@ final class Upgrade {
         int epoch = Math.max(1, classic.generation());
         List<Converted> converted = convert(groupId, classic, epoch);
         boolean replaces = request.instanceId() != null
-                && converted.stream().anyMatch(member -> request.instanceId()
-                        .equals(member.profile().instanceId()));
+                && converted.stream()
+                        .anyMatch(member ->
+                                request.instanceId().equals(member.profile().instanceId()));
         members.requireRoom(GroupType.CONSUMER, converted.size() - (replaces ? 1 : 0));
 
         EpochGroup group = directory.create(groupId, GroupType.CONSUMER, nowMs);

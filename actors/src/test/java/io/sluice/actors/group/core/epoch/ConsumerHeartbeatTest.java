@@ -259,9 +259,10 @@ class ConsumerHeartbeatTest {
                         .error())
                 .isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
         Enrolment producer = new Enrolment("tx", 1, (short) 0, Enrolment.Mode.ADD);
-        assertThat(Stream.of(3, 4).map(epoch -> coordinator
-                        .ask(new TransactionalCommit(GROUP, producer, epoch, "a", null, List.of()))
-                        .error()))
+        assertThat(Stream.of(3, 4)
+                        .map(epoch -> coordinator
+                                .ask(new TransactionalCommit(GROUP, producer, epoch, "a", null, List.of()))
+                                .error()))
                 .containsExactly(ErrorCode.NONE, ErrorCode.ILLEGAL_GENERATION);
     }
 
@@ -297,8 +298,9 @@ class ConsumerHeartbeatTest {
 
         coordinator.failOver();
 
-        assertThat(members).allSatisfy(member -> assertThat(coordinator.send(beat(member, 1_001)))
-                .isEqualTo(assigned(member, 1_001, 5_000, null)));
+        assertThat(members)
+                .allSatisfy(member -> assertThat(coordinator.send(beat(member, 1_001)))
+                        .isEqualTo(assigned(member, 1_001, 5_000, null)));
         assertThat(coordinator.describe()).isEqualTo(before);
         assertThat(coordinator.metrics.rebalances().sum()).isEqualTo(3);
     }

@@ -180,18 +180,22 @@ final class StreamsSimulation {
         List<Task> active = thread.held.stream().filter(Task::active).toList();
         if (!active.isEmpty()) {
             Commit commit = commit(thread, thread.epoch, pick(active));
-            handle(commit, answer -> assertThat(answer.error())
-                    .as("an owner's %s", commit)
-                    .isEqualTo(ErrorCode.NONE));
+            handle(
+                    commit,
+                    answer -> assertThat(answer.error())
+                            .as("an owner's %s", commit)
+                            .isEqualTo(ErrorCode.NONE));
         }
         List<Ownership> former = invariants.former;
         for (Ownership old : former.subList(Math.max(0, former.size() - 5), former.size())) {
             boolean excused = mistake == Mistake.ACCEPTING_STALE_COMMITS_OF_STANDBYS
                     && old.thread().held.contains(old.task().otherRole());
             Commit commit = commit(old.thread(), excused ? old.thread().epoch : old.epoch(), old.task());
-            handle(commit, answer -> assertThat(answer.error())
-                    .as("a former owner's %s", commit)
-                    .isIn(ErrorCode.STALE_MEMBER_EPOCH, ErrorCode.UNKNOWN_MEMBER_ID));
+            handle(
+                    commit,
+                    answer -> assertThat(answer.error())
+                            .as("a former owner's %s", commit)
+                            .isIn(ErrorCode.STALE_MEMBER_EPOCH, ErrorCode.UNKNOWN_MEMBER_ID));
         }
     }
 

@@ -41,8 +41,8 @@ record ConfigRequests(Node node) {
         Map<String, String> given = ConnectJson.settings(parse(worker, bytes));
         return change(worker, Objects.requireNonNullElse(given.get("name"), ""))
                 .replace(given)
-                .thenCompose(
-                        sent -> worker.sameWith(Json.MAPPER.valueToTree(sent)).thenApply(answer -> {
+                .thenCompose(sent -> worker.sameWith(Json.MAPPER.valueToTree(sent))
+                        .thenApply(answer -> {
                             ResponseFilter.hideValidated(answer.body(), sent);
                             return answer;
                         }));

@@ -62,8 +62,9 @@ public final class SecretSettings {
 
     /** References must stay readable, but a password may be written next to one. */
     private static String besideReferences(String value, boolean isSecret, UnaryOperator<String> encryption) {
-        String masked = SecretSyntax.REFERENCE.matcher(value).replaceAll(reference -> "\0"
-                .repeat(reference.group().length()));
+        String masked = SecretSyntax.REFERENCE
+                .matcher(value)
+                .replaceAll(reference -> "\0".repeat(reference.group().length()));
         BitSet hidden = new BitSet();
         SecretSyntax.passwords(masked).forEach(password -> hidden.set(password.start(), password.end()));
         if (isSecret && hidden.isEmpty()) {

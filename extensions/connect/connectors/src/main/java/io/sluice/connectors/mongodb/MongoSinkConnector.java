@@ -47,8 +47,10 @@ public final class MongoSinkConnector extends DocumentSinkConnector {
     /** Unlike a ping, this needs a login. It needs no further right. */
     @Override
     protected void check(Settings settings) {
-        Mongo.check(settings, database -> database.listCollectionNames()
-                .authorizedCollections(true)
-                .first());
+        Mongo.check(
+                settings,
+                database -> database.listCollectionNames()
+                        .authorizedCollections(true)
+                        .first());
     }
 }

@@ -30,11 +30,13 @@ record NoteCollection(Mongo mongo) implements NoteStore {
 
     @Override
     public List<Note> find(Map<String, String> values) {
-        return ifAllowed(List.of(), notes -> notes.find(new Document(values))
-                .projection(new Document(Write.ID, 0))
-                .limit(MAX_FOUND)
-                .map(fields -> new Note(new HashMap<>(fields)))
-                .into(new ArrayList<Note>()));
+        return ifAllowed(
+                List.of(),
+                notes -> notes.find(new Document(values))
+                        .projection(new Document(Write.ID, 0))
+                        .limit(MAX_FOUND)
+                        .map(fields -> new Note(new HashMap<>(fields)))
+                        .into(new ArrayList<Note>()));
     }
 
     @Override

@@ -94,9 +94,10 @@ final class Redelivery {
                     .contains(id.offset());
         };
         History history = new History(letters, this::effectOf, task::foldKeys, isUnwritten, positions, ROUND_BYTES);
-        since.values().stream().min(Long::compare).ifPresent(first -> Stream.concat(
-                        topics.stream(), task.mergedTopics().stream())
-                .forEach(topic -> since.put(topic, first)));
+        since.values().stream()
+                .min(Long::compare)
+                .ifPresent(first -> Stream.concat(topics.stream(), task.mergedTopics().stream())
+                        .forEach(topic -> since.put(topic, first)));
         List<TopicPartition> partitions = since.keySet().stream()
                 .flatMap(topic -> reader.partitions(topic).stream())
                 .toList();

@@ -106,9 +106,11 @@ class ExactlyOnceTest {
             } catch (IOException ended) {
                 assertThat(ended.getMessage()).as(name).matches("crash|.* by another writer|.* missing in the store");
             }
-            store.keys().stream().filter(key -> key.endsWith(".gz")).forEach(key -> assertThat(store.peek(key))
-                    .as("%s never changes in %s", key, name)
-                    .isEqualTo(published.computeIfAbsent(key, store::peek)));
+            store.keys().stream()
+                    .filter(key -> key.endsWith(".gz"))
+                    .forEach(key -> assertThat(store.peek(key))
+                            .as("%s never changes in %s", key, name)
+                            .isEqualTo(published.computeIfAbsent(key, store::peek)));
         }
 
         Object send(FaultyStore.Request request) throws IOException {

@@ -76,8 +76,10 @@ final class CombinationRules {
             List<Shape> candidates,
             BiFunction<Shape, Shape, Problems> compare,
             String message) {
-        Matching matching = new Matching(seekers, candidates, (seeker, other) -> compare.apply(seeker, other)
-                .isEmpty());
+        Matching matching = new Matching(
+                seekers,
+                candidates,
+                (seeker, other) -> compare.apply(seeker, other).isEmpty());
         Problems problems = new Problems();
         matching.firstUnmatched().ifPresent(index -> {
             Shape seeker = seekers.get(index);

@@ -120,25 +120,23 @@ final class Validator {
         public KeywordValidator newValidator(
                 SchemaLocation location, String keyword, JsonNode argument, Schema parent) {
             Subschema schema = origins.get(parent.getSchemaNode());
-            Check check =
-                    switch (keyword) {
-                        // These are read by their neighbours, or mean nothing.
-                        case "true", "then", "else", "minContains", "maxContains", "additionalItems" ->
-                            (evaluation, value, at) -> {};
-                        case "false" -> (evaluation, value, at) -> evaluation.fail(at, "no value is allowed here");
-                        case "$ref", "$recursiveRef", "$dynamicRef" -> reference(schema, keyword);
-                        case "enum" -> ValueChecks.among(argument, compiling);
-                        case "const" -> ValueChecks.among(List.of(argument), compiling);
-                        case "uniqueItems" -> ValueChecks.unique(argument.booleanValue());
-                        case "pattern" -> ValueChecks.pattern(regex(argument.asText()), argument);
-                        case "multipleOf" -> ValueChecks.multipleOf(argument);
-                        case "minimum" -> ValueChecks.bound("at least", argument, order -> order >= 0);
-                        case "maximum" -> ValueChecks.bound("at most", argument, order -> order <= 0);
-                        case "exclusiveMinimum" -> ValueChecks.bound("above", argument, order -> order > 0);
-                        case "exclusiveMaximum" -> ValueChecks.bound("below", argument, order -> order < 0);
-                        default ->
-                            new LibraryCheck(keyword, schema, library(location, keyword, argument, parent), patterns);
-                    };
+            Check check = switch (keyword) {
+                // These are read by their neighbours, or mean nothing.
+                case "true", "then", "else", "minContains", "maxContains", "additionalItems" ->
+                    (evaluation, value, at) -> {};
+                case "false" -> (evaluation, value, at) -> evaluation.fail(at, "no value is allowed here");
+                case "$ref", "$recursiveRef", "$dynamicRef" -> reference(schema, keyword);
+                case "enum" -> ValueChecks.among(argument, compiling);
+                case "const" -> ValueChecks.among(List.of(argument), compiling);
+                case "uniqueItems" -> ValueChecks.unique(argument.booleanValue());
+                case "pattern" -> ValueChecks.pattern(regex(argument.asText()), argument);
+                case "multipleOf" -> ValueChecks.multipleOf(argument);
+                case "minimum" -> ValueChecks.bound("at least", argument, order -> order >= 0);
+                case "maximum" -> ValueChecks.bound("at most", argument, order -> order <= 0);
+                case "exclusiveMinimum" -> ValueChecks.bound("above", argument, order -> order > 0);
+                case "exclusiveMaximum" -> ValueChecks.bound("below", argument, order -> order < 0);
+                default -> new LibraryCheck(keyword, schema, library(location, keyword, argument, parent), patterns);
+            };
             return new AbstractKeywordValidator(keyword, argument, location) {
                 @Override
                 public void validate(ExecutionContext context, JsonNode value, JsonNode document, NodePath at) {

@@ -118,9 +118,11 @@ final class ProtoReader {
                                 .setEnd(range.getLast() + 1));
             }
         }
-        reserved(message.getReserveds(), out::addReservedName, range -> out.addReservedRangeBuilder()
-                .setStart(range.getFirst())
-                .setEnd(range.getLast() + 1));
+        reserved(
+                message.getReserveds(),
+                out::addReservedName,
+                range ->
+                        out.addReservedRangeBuilder().setStart(range.getFirst()).setEnd(range.getLast() + 1));
     }
 
     /** Wire sorts members by kind. But maps and groups declare messages too, and records name those by position. */
@@ -243,9 +245,12 @@ final class ProtoReader {
                     out.addValueBuilder().setName(constant.getName()).setNumber(constant.getTag()));
         }
         // Wire reads "max" as the highest number of a field.
-        reserved(type.getReserveds(), out::addReservedName, range -> out.addReservedRangeBuilder()
-                .setStart(range.getFirst())
-                .setEnd(range.getLast() == FIELD_NUMBER_MAX ? Integer.MAX_VALUE : range.getLast()));
+        reserved(
+                type.getReserveds(),
+                out::addReservedName,
+                range -> out.addReservedRangeBuilder()
+                        .setStart(range.getFirst())
+                        .setEnd(range.getLast() == FIELD_NUMBER_MAX ? Integer.MAX_VALUE : range.getLast()));
     }
 
     private static void reserved(List<ReservedElement> statements, Consumer<String> names, Consumer<IntRange> ranges) {

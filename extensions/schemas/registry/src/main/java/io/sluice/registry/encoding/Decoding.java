@@ -94,9 +94,9 @@ final class Decoding {
         }
         try {
             ByteBuffer header = idHeader(record, side);
-            RegisteredSchema schema =
-                    schemas.find(WireFormat.id(data, header), found -> WireFormat.payload(data, header, found)
-                            .codec());
+            RegisteredSchema schema = schemas.find(
+                    WireFormat.id(data, header),
+                    found -> WireFormat.payload(data, header, found).codec());
             return new Field(
                     json.of(WireFormat.payload(data, header, schema)),
                     new DecodedHeaders.Outcome(schema.id(), null, false));

@@ -129,9 +129,10 @@ final class Call {
     private int count(String name) {
         return parameter(name).isEmpty()
                 ? -1
-                : integer(parameter(name)).orElseThrow(() -> Problem.of(
-                                ProblemKind.BAD_PARAMETER, "The parameter " + name + " must be a number.")
-                        .asException());
+                : integer(parameter(name))
+                        .orElseThrow(() -> Problem.of(
+                                        ProblemKind.BAD_PARAMETER, "The parameter " + name + " must be a number.")
+                                .asException());
     }
 
     /** Those that match {@code subjectPrefix} and {@code deleted}, and that the client may see. */

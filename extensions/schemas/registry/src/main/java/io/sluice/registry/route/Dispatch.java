@@ -74,7 +74,10 @@ record Dispatch(HttpServices http, Registry registry) {
     /** For Sluice's own routes, whose errors are problem documents. */
     Endpoint own(HttpMethod method, String path, Right right, Handler handler) {
         return Endpoint.of(
-                method, path, right, exchange -> withBody(exchange, handler).exceptionally(failure -> {
+                method,
+                path,
+                right,
+                exchange -> withBody(exchange, handler).exceptionally(failure -> {
                     RegistryException refusal = refusal(failure);
                     ProblemKind kind =
                             refusal.error().code() / 100 == 500 ? ProblemKind.NO_LEADER : ProblemKind.BAD_CONFIG;
@@ -87,8 +90,11 @@ record Dispatch(HttpServices http, Registry registry) {
     }
 
     private Endpoint foreign(HttpMethod method, String path, Right right, Endpoint.Handler handler) {
-        return Endpoint.of(method, path, right, exchange -> handler.handle(exchange)
-                        .exceptionally(failure -> {
+        return Endpoint.of(
+                        method,
+                        path,
+                        right,
+                        exchange -> handler.handle(exchange).exceptionally(failure -> {
                             RegistryException refusal = refusal(failure);
                             int code = refusal.error().code();
                             return Answers.bytes(code / 100, typeFor(exchange), error(code, refusal.getMessage()));

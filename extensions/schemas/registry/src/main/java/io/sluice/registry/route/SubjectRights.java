@@ -20,8 +20,11 @@ record SubjectRights(Caller caller, RegistryImage image) {
 
     /** On the path variable {@code subject}. */
     static Right on(Operation operation) {
-        return new Right(true, false, operation + " on the subject", exchange -> exchange.caller()
-                .require(operation, topicOf(exchange.path("subject"))));
+        return new Right(
+                true,
+                false,
+                operation + " on the subject",
+                exchange -> exchange.caller().require(operation, topicOf(exchange.path("subject"))));
     }
 
     static Resource topicOf(String subject) {

@@ -283,10 +283,11 @@ class SchemaEncodingIT {
         writeValues(Stream.concat(Collections.nCopies(1999, INK).stream(), Stream.of(PEN))
                 .toList());
 
-        assertThat(streams).allSatisfy(lines -> assertThat(lines.filter(line -> line.contains("offset"))
-                        .findFirst()
-                        .orElseThrow())
-                .contains(PEN));
+        assertThat(streams)
+                .allSatisfy(lines -> assertThat(lines.filter(line -> line.contains("offset"))
+                                .findFirst()
+                                .orElseThrow())
+                        .contains(PEN));
         assertThat(node.metric("schemas_decoded_total") - before).isEqualTo(2000);
         streams.forEach(Stream::close);
     }
@@ -433,8 +434,7 @@ class SchemaEncodingIT {
                 process.exit();
                 """);
 
-        Process script = new ProcessBuilder(
-                        "node", "--no-warnings", "test.mjs", node.base.toString(), topic)
+        Process script = new ProcessBuilder("node", "--no-warnings", "test.mjs", node.base.toString(), topic)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .start();

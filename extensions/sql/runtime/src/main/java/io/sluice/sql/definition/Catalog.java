@@ -84,8 +84,9 @@ public record Catalog(
     }
 
     private static <T> Map<Name, T> values(Map<Name, Entry<T>> entries) {
-        return entries.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue()
-                .value()));
+        return entries.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, entry -> entry.getValue().value()));
     }
 
     private static <K, V> Map<K, V> changed(Map<K, V> map, K key, V value) {

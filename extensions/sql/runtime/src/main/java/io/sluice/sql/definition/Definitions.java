@@ -289,12 +289,11 @@ public final class Definitions {
                         case TERMINATE -> null;
                     });
         }
-        String done =
-                switch (statement.action()) {
-                    case PAUSE -> "Paused ";
-                    case RESUME -> "Resumed ";
-                    case TERMINATE -> "Terminated ";
-                };
+        String done = switch (statement.action()) {
+            case PAUSE -> "Paused ";
+            case RESUME -> "Resumed ";
+            case TERMINATE -> "Terminated ";
+        };
         return Change.of(
                 next, done + statement.query().map(id -> "the query " + id).orElse(queries.size() + " queries"));
     }

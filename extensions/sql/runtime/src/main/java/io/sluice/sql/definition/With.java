@@ -86,11 +86,12 @@ final class With {
     }
 
     <T extends Enum<T>> Optional<T> choice(String name, Class<T> kind) {
-        return text(name).map(text -> Arrays.stream(kind.getEnumConstants())
-                .filter(known -> known.name().equalsIgnoreCase(text))
-                .findFirst()
-                .orElseThrow(() -> new SqlException(name + " must be one of " + Arrays.toString(kind.getEnumConstants())
-                        + ", not " + RowException.quote(text))));
+        return text(name)
+                .map(text -> Arrays.stream(kind.getEnumConstants())
+                        .filter(known -> known.name().equalsIgnoreCase(text))
+                        .findFirst()
+                        .orElseThrow(() -> new SqlException(name + " must be one of "
+                                + Arrays.toString(kind.getEnumConstants()) + ", not " + RowException.quote(text))));
     }
 
     Optional<Boolean> wrapsSingleValue() {

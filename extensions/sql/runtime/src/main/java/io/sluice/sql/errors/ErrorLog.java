@@ -89,8 +89,10 @@ public final class ErrorLog {
      */
     public void writeLive(
             String job, Caller caller, Collection<String> topics, Supplier<Catalog> catalog, Clients clients) {
-        drain(job, batch -> new ProcessingLog(caller.principal(), caller.login(), clients)
-                .write(job, topics, catalog.get(), batch));
+        drain(
+                job,
+                batch -> new ProcessingLog(caller.principal(), caller.login(), clients)
+                        .write(job, topics, catalog.get(), batch));
     }
 
     private void drain(String query, Consumer<List<RowError>> write) {

@@ -83,9 +83,10 @@ public record ProcessingLog(String owner, String login, Clients clients) {
                 .putObject(isUnreadable ? "deserializationError" : "recordProcessingError")
                 .put("errorMessage", error.place() + ": " + error.reason());
         details.putArray("cause").add(error.reason());
-        error.input().ifPresent(input -> details.put("target", input.isKey() ? "key" : "value")
-                .put("recordB64", input.base64())
-                .put("topic", input.topic()));
+        error.input()
+                .ifPresent(input -> details.put("target", input.isKey() ? "key" : "value")
+                        .put("recordB64", input.base64())
+                        .put("topic", input.topic()));
         return row;
     }
 }

@@ -22,14 +22,13 @@ public final class Cost {
     /** The operand's evaluator, which also pays for the length of its value. */
     public static Evaluator metered(Operand operand) {
         Evaluator evaluator = operand.evaluator();
-        ToIntFunction<Object> length =
-                switch (operand.type().kind()) {
-                    case STRING -> value -> ((String) value).length();
-                    case BYTES -> value -> Values.bytes(value).length;
-                    case ARRAY -> value -> Values.list(value).size();
-                    case MAP -> value -> Values.map(value).size();
-                    default -> null;
-                };
+        ToIntFunction<Object> length = switch (operand.type().kind()) {
+            case STRING -> value -> ((String) value).length();
+            case BYTES -> value -> Values.bytes(value).length;
+            case ARRAY -> value -> Values.list(value).size();
+            case MAP -> value -> Values.map(value).size();
+            default -> null;
+        };
         if (length == null) {
             return evaluator;
         }

@@ -105,14 +105,13 @@ final class Arithmetic {
             long a = ((Number) first).longValue();
             long b = ((Number) second).longValue();
             long result = operation.applyAsLong(a, b);
-            boolean wrapped =
-                    switch (operator) {
-                        case ADD -> ((a ^ result) & (b ^ result)) < 0;
-                        case SUBTRACT -> ((a ^ b) & (a ^ result)) < 0;
-                        case MULTIPLY -> Math.multiplyHigh(a, b) != result >> 63;
-                        case DIVIDE -> a == Long.MIN_VALUE && b == -1;
-                        default -> false;
-                    };
+            boolean wrapped = switch (operator) {
+                case ADD -> ((a ^ result) & (b ^ result)) < 0;
+                case SUBTRACT -> ((a ^ b) & (a ^ result)) < 0;
+                case MULTIPLY -> Math.multiplyHigh(a, b) != result >> 63;
+                case DIVIDE -> a == Long.MIN_VALUE && b == -1;
+                default -> false;
+            };
             if (wrapped) {
                 row.problems().overflow();
             }
@@ -121,30 +120,32 @@ final class Arithmetic {
     }
 
     private static Operation doubles(Operator operator) {
-        DoubleBinaryOperator operation =
-                switch (operator) {
-                    case ADD -> (a, b) -> a + b;
-                    case SUBTRACT -> (a, b) -> a - b;
-                    case MULTIPLY -> (a, b) -> a * b;
-                    case DIVIDE -> (a, b) -> a / b;
-                    default -> (a, b) -> a % b;
-                };
+        DoubleBinaryOperator operation = switch (operator) {
+            case ADD -> (a, b) -> a + b;
+            case SUBTRACT -> (a, b) -> a - b;
+            case MULTIPLY -> (a, b) -> a * b;
+            case DIVIDE -> (a, b) -> a / b;
+            default -> (a, b) -> a % b;
+        };
         return (a, b, row) -> operation.applyAsDouble(((Number) a).doubleValue(), ((Number) b).doubleValue());
     }
 
     private static Operand decimals(Operator operator, Operand left, Operand right) {
         SqlType type = decimalType(operator, Decimals.widen(left.type()), Decimals.widen(right.type()));
-        BinaryOperator<BigDecimal> operation =
-                switch (operator) {
-                    case ADD -> BigDecimal::add;
-                    case SUBTRACT -> BigDecimal::subtract;
-                    case MULTIPLY -> BigDecimal::multiply;
-                    case DIVIDE -> (a, b) -> a.divide(divisor(b), type.scale(), RoundingMode.HALF_UP);
-                    default -> (a, b) -> a.remainder(divisor(b));
-                };
-        return binary(type, left, right, (a, b, row) -> operation
-                .apply(Decimals.of((Number) a), Decimals.of((Number) b))
-                .setScale(type.scale(), RoundingMode.HALF_UP));
+        BinaryOperator<BigDecimal> operation = switch (operator) {
+            case ADD -> BigDecimal::add;
+            case SUBTRACT -> BigDecimal::subtract;
+            case MULTIPLY -> BigDecimal::multiply;
+            case DIVIDE -> (a, b) -> a.divide(divisor(b), type.scale(), RoundingMode.HALF_UP);
+            default -> (a, b) -> a.remainder(divisor(b));
+        };
+        return binary(
+                type,
+                left,
+                right,
+                (a, b, row) -> operation
+                        .apply(Decimals.of((Number) a), Decimals.of((Number) b))
+                        .setScale(type.scale(), RoundingMode.HALF_UP));
     }
 
     private static BigDecimal divisor(BigDecimal value) {
@@ -155,19 +156,17 @@ final class Arithmetic {
     private static SqlType decimalType(Operator operator, SqlType a, SqlType b) {
         int wholeA = a.precision() - a.scale();
         int wholeB = b.precision() - b.scale();
-        int scale =
-                switch (operator) {
-                    case MULTIPLY -> a.scale() + b.scale();
-                    case DIVIDE -> Math.max(6, a.scale() + b.precision() + 1);
-                    default -> Math.max(a.scale(), b.scale());
-                };
-        int whole =
-                switch (operator) {
-                    case MULTIPLY -> wholeA + wholeB + 1;
-                    case DIVIDE -> wholeA + b.scale();
-                    case REMAINDER -> Math.min(wholeA, wholeB);
-                    default -> Math.max(wholeA, wholeB) + 1;
-                };
+        int scale = switch (operator) {
+            case MULTIPLY -> a.scale() + b.scale();
+            case DIVIDE -> Math.max(6, a.scale() + b.precision() + 1);
+            default -> Math.max(a.scale(), b.scale());
+        };
+        int whole = switch (operator) {
+            case MULTIPLY -> wholeA + wholeB + 1;
+            case DIVIDE -> wholeA + b.scale();
+            case REMAINDER -> Math.min(wholeA, wholeB);
+            default -> Math.max(wholeA, wholeB) + 1;
+        };
         return SqlType.decimal(whole + scale, scale);
     }
 }

@@ -64,12 +64,11 @@ final class Predicates {
     static Operand in(List<Operand> operands) {
         SqlType type = operands.get(0).type();
         // a decimal in a row may have fewer zeros at its end than its type, and 0.0 equals -0.0
-        UnaryOperator<Object> normal =
-                switch (type.kind()) {
-                    case DECIMAL -> value -> value == null ? null : ((BigDecimal) value).stripTrailingZeros();
-                    case DOUBLE -> value -> value == null ? null : (Object) ((double) value + 0.0);
-                    default -> UnaryOperator.identity();
-                };
+        UnaryOperator<Object> normal = switch (type.kind()) {
+            case DECIMAL -> value -> value == null ? null : ((BigDecimal) value).stripTrailingZeros();
+            case DOUBLE -> value -> value == null ? null : (Object) ((double) value + 0.0);
+            default -> UnaryOperator.identity();
+        };
         Set<Object> constants = new HashSet<>();
         List<Evaluator> others = new ArrayList<>();
         for (Operand candidate : operands.subList(1, operands.size())) {

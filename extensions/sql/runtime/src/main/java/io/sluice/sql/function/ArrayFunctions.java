@@ -38,8 +38,9 @@ final class ArrayFunctions {
 
     private static void reading(Group group) {
         group.define("ARRAY_LENGTH", "Returns the number of elements.")
-                .overload("(array ARRAY<T>) -> INTEGER", strict((e, v) -> list(v[0])
-                        .size()));
+                .overload(
+                        "(array ARRAY<T>) -> INTEGER",
+                        strict((e, v) -> list(v[0]).size()));
         group.define(
                         "ARRAY_CONTAINS",
                         "Tells whether the array has the value, which may be null. A null array gives false.")

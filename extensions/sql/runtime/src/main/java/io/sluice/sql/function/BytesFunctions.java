@@ -41,26 +41,31 @@ final class BytesFunctions {
                         "TO_BYTES",
                         "Returns the bytes that a text stands for. The encoding is `hex`, `utf8`, `ascii` or `base64`."
                                 + " Hex digits may be written as `0x1f` or `X'1f'`.")
-                .overload("(text STRING, encoding STRING) -> BYTES", call -> call.parse(1, BytesFunctions::encoding)
-                        .strict((e, v) -> ByteBuffer.wrap(decode(e, (String) v[0], (TextEncoding) v[1]))));
+                .overload(
+                        "(text STRING, encoding STRING) -> BYTES",
+                        call -> call.parse(1, BytesFunctions::encoding)
+                                .strict((e, v) -> ByteBuffer.wrap(decode(e, (String) v[0], (TextEncoding) v[1]))));
         group.define("FROM_BYTES", "Writes bytes as text in an encoding of `TO_BYTES`. Hex digits are in upper case.")
-                .overload("(bytes BYTES, encoding STRING) -> STRING", call -> call.parse(1, BytesFunctions::encoding)
-                        .strict((e, v) -> encode(
-                                e,
-                                Values.bytes(v[0]),
-                                (TextEncoding) v[1],
-                                HexFormat.of().withUpperCase())));
+                .overload(
+                        "(bytes BYTES, encoding STRING) -> STRING",
+                        call -> call.parse(1, BytesFunctions::encoding)
+                                .strict((e, v) -> encode(
+                                        e,
+                                        Values.bytes(v[0]),
+                                        (TextEncoding) v[1],
+                                        HexFormat.of().withUpperCase())));
         group.define(
                         "ENCODE",
                         "Converts text from one encoding of `TO_BYTES` to another. Hex digits are in lower case.")
-                .overload("(text STRING, from STRING, to STRING) -> STRING", call -> call.parse(
-                                1, BytesFunctions::encoding)
-                        .parse(2, BytesFunctions::encoding)
-                        .strict((e, v) -> encode(
-                                e,
-                                decode(e, (String) v[0], (TextEncoding) v[1]),
-                                (TextEncoding) v[2],
-                                HexFormat.of())));
+                .overload(
+                        "(text STRING, from STRING, to STRING) -> STRING",
+                        call -> call.parse(1, BytesFunctions::encoding)
+                                .parse(2, BytesFunctions::encoding)
+                                .strict((e, v) -> encode(
+                                        e,
+                                        decode(e, (String) v[0], (TextEncoding) v[1]),
+                                        (TextEncoding) v[2],
+                                        HexFormat.of())));
         group.define("MD5", "Returns the MD5 hash of the text in UTF-8, as 32 hex digits in lower case.")
                 .overload("(text STRING) -> STRING", Implementation.unary(String.class, BytesFunctions::md5));
         number(group, "INT_FROM_BYTES", Kind.INTEGER, Integer.BYTES, ByteBuffer::getInt);
@@ -85,9 +90,10 @@ final class BytesFunctions {
             return switch (call.result().kind()) {
                 case BYTES -> convert(result, call.result(), toBytes);
                 case ARRAY ->
-                    convert(result, call.result(), parts -> Values.list(parts).stream()
-                            .map(toBytes)
-                            .toList());
+                    convert(
+                            result,
+                            call.result(),
+                            parts -> Values.list(parts).stream().map(toBytes).toList());
                 default -> result;
             };
         };
@@ -134,13 +140,12 @@ final class BytesFunctions {
 
     private static byte[] decode(Evaluation evaluation, String text, TextEncoding encoding) {
         try {
-            byte[] bytes =
-                    switch (encoding) {
-                        case HEX -> HexFormat.of().parseHex(hexDigits(text));
-                        case UTF8 -> text.getBytes(UTF_8);
-                        case ASCII -> text.getBytes(US_ASCII);
-                        case BASE64 -> Base64.getDecoder().decode(standardBase64(text));
-                    };
+            byte[] bytes = switch (encoding) {
+                case HEX -> HexFormat.of().parseHex(hexDigits(text));
+                case UTF8 -> text.getBytes(UTF_8);
+                case ASCII -> text.getBytes(US_ASCII);
+                case BASE64 -> Base64.getDecoder().decode(standardBase64(text));
+            };
             evaluation.requireSize(bytes.length);
             return bytes;
         } catch (IllegalArgumentException malformed) {
@@ -162,13 +167,12 @@ final class BytesFunctions {
     }
 
     private static String encode(Evaluation evaluation, byte[] bytes, TextEncoding encoding, HexFormat hex) {
-        String text =
-                switch (encoding) {
-                    case HEX -> hex.formatHex(bytes);
-                    case UTF8 -> new String(bytes, UTF_8);
-                    case ASCII -> new String(bytes, US_ASCII);
-                    case BASE64 -> Base64.getEncoder().encodeToString(bytes);
-                };
+        String text = switch (encoding) {
+            case HEX -> hex.formatHex(bytes);
+            case UTF8 -> new String(bytes, UTF_8);
+            case ASCII -> new String(bytes, US_ASCII);
+            case BASE64 -> Base64.getEncoder().encodeToString(bytes);
+        };
         evaluation.requireSize(text.length());
         return text;
     }

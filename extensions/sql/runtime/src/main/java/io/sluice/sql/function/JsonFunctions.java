@@ -49,11 +49,14 @@ final class JsonFunctions {
                         "Returns the value at a path such as `$.items[0].name` or `$[\"a.b\"]`, or null if there is"
                                 + " none. Arrays start at 0, and there are no wildcards. A string loses its quotes."
                                 + " Other values are JSON, so JSON's null becomes the text `null`.")
-                .overload("(json STRING, path STRING) -> STRING", call -> call.parse(1, JsonPath::parse)
-                        .strict((e, v) -> text(((JsonPath) v[1]).find(read((String) v[0])))));
+                .overload(
+                        "(json STRING, path STRING) -> STRING",
+                        call -> call.parse(1, JsonPath::parse)
+                                .strict((e, v) -> text(((JsonPath) v[1]).find(read((String) v[0])))));
         group.define("IS_JSON_STRING", "Tells whether the text begins with a JSON value. Null gives false.")
-                .overload("(text STRING) -> BOOLEAN", nullable((e, v) -> !readOrMissing(v[0])
-                        .isMissingNode()));
+                .overload(
+                        "(text STRING) -> BOOLEAN",
+                        nullable((e, v) -> !readOrMissing(v[0]).isMissingNode()));
         group.define(
                         "TO_JSON_STRING",
                         "Writes any value as JSON, with its members sorted by name. Null becomes the text `null`, times become ISO text, and bytes"
@@ -87,19 +90,32 @@ final class JsonFunctions {
         group.define("JSON_ARRAY_LENGTH", "Returns the number of elements, or null if the value is no array.")
                 .overload("(json STRING) -> INTEGER", of(ArrayNode.class, ArrayNode::size));
         group.define("JSON_ITEMS", "Returns each element as JSON, or null if the value is no array.")
-                .overload("(json STRING) -> ARRAY<STRING>", of(ArrayNode.class, array -> array.valueStream()
-                        .map(JsonNode::toString)
-                        .toList()));
+                .overload(
+                        "(json STRING) -> ARRAY<STRING>",
+                        of(
+                                ArrayNode.class,
+                                array -> array.valueStream()
+                                        .map(JsonNode::toString)
+                                        .toList()));
         group.define("JSON_KEYS", "Returns the keys in their order, or null if the value is no object.")
-                .overload("(json STRING) -> ARRAY<STRING>", of(ObjectNode.class, object -> object.propertyStream()
-                        .map(Map.Entry::getKey)
-                        .toList()));
+                .overload(
+                        "(json STRING) -> ARRAY<STRING>",
+                        of(
+                                ObjectNode.class,
+                                object -> object.propertyStream()
+                                        .map(Map.Entry::getKey)
+                                        .toList()));
         group.define(
                         "JSON_RECORDS",
                         "Returns the members, or null if the value is no object. Their values are written as"
                                 + " `EXTRACTJSONFIELD` writes them.")
-                .overload("(json STRING) -> MAP<STRING, STRING>", of(ObjectNode.class, object -> object.propertyStream()
-                        .collect(Collectors.toMap(Map.Entry::getKey, member -> text(member.getValue())))));
+                .overload(
+                        "(json STRING) -> MAP<STRING, STRING>",
+                        of(
+                                ObjectNode.class,
+                                object -> object.propertyStream()
+                                        .collect(Collectors.toMap(
+                                                Map.Entry::getKey, member -> text(member.getValue())))));
     }
 
     private static <T extends JsonNode> Implementation of(Class<T> type, Function<T, Object> function) {

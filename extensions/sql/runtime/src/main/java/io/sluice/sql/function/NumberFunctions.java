@@ -42,8 +42,10 @@ final class NumberFunctions {
         group.define("LEAST", "Returns the smallest value. The rules of `GREATEST` apply.")
                 .overload("(value PRIMITIVE...) -> PRIMITIVE", call -> extreme(call, -1));
         group.define("RANDOM", "Returns a random number that is at least 0 and less than 1.")
-                .overload("() -> DOUBLE", nullable((evaluation, none) -> ThreadLocalRandom.current()
-                        .nextDouble()));
+                .overload(
+                        "() -> DOUBLE",
+                        nullable((evaluation, none) ->
+                                ThreadLocalRandom.current().nextDouble()));
         group.define(
                         "GEO_DISTANCE",
                         "Returns the great-circle distance between two points on the earth, which are given in"

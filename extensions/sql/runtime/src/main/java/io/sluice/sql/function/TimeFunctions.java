@@ -40,8 +40,11 @@ final class TimeFunctions {
             long days = ((LocalDate) date).toEpochDay() + Math.floorDiv(millis, DAY_MILLIS);
             return Times.dateOfDays(days);
         });
-        shifts(group, "TIME", ". The result wraps around at midnight.", (time, millis) -> ((LocalTime) time)
-                .plus(millis, ChronoUnit.MILLIS));
+        shifts(
+                group,
+                "TIME",
+                ". The result wraps around at midnight.",
+                (time, millis) -> ((LocalTime) time).plus(millis, ChronoUnit.MILLIS));
         shifts(
                 group,
                 "TIMESTAMP",
@@ -53,14 +56,15 @@ final class TimeFunctions {
                         "Takes a timestamp as the local time of one zone, and returns the local time of another. A"
                                 + " zone is a name such as `Europe/Paris`, `UTC` or `PST`, or an offset such as"
                                 + " `+02:00`.")
-                .overload("(timestamp TIMESTAMP, from STRING, to STRING) -> TIMESTAMP", call -> call.parse(
-                                1, TimePattern::zone)
-                        .parse(2, TimePattern::zone)
-                        .strict((e, v) -> LocalDateTime.ofInstant((Instant) v[0], UTC)
-                                .atZone((ZoneId) v[1])
-                                .withZoneSameInstant((ZoneId) v[2])
-                                .toLocalDateTime()
-                                .toInstant(UTC)));
+                .overload(
+                        "(timestamp TIMESTAMP, from STRING, to STRING) -> TIMESTAMP",
+                        call -> call.parse(1, TimePattern::zone)
+                                .parse(2, TimePattern::zone)
+                                .strict((e, v) -> LocalDateTime.ofInstant((Instant) v[0], UTC)
+                                        .atZone((ZoneId) v[1])
+                                        .withZoneSameInstant((ZoneId) v[2])
+                                        .toLocalDateTime()
+                                        .toInstant(UTC)));
         return group;
     }
 
@@ -98,8 +102,10 @@ final class TimeFunctions {
                         "PARSE_DATE",
                         "Reads a date with a pattern of Java's `SimpleDateFormat`. It ignores text after the date, and takes"
                                 + " February 30 for a day in March. A time other than midnight is an error.")
-                .overload("(text STRING, pattern STRING) -> DATE", call -> call.parse(1, DatePattern::new)
-                        .strict((e, v) -> ((DatePattern) v[1]).parse((String) v[0])));
+                .overload(
+                        "(text STRING, pattern STRING) -> DATE",
+                        call -> call.parse(1, DatePattern::new)
+                                .strict((e, v) -> ((DatePattern) v[1]).parse((String) v[0])));
         group.define("PARSE_TIME", "Reads a time as `PARSE_TIMESTAMP` does. The pattern must not have a date.")
                 .overload(
                         "(text STRING, pattern STRING) -> TIME",

@@ -38,18 +38,21 @@ final class UrlFunctions {
                         "URL_EXTRACT_PARAMETER",
                         "Returns the decoded value of the first parameter with this name. A `+` stays. It gives null"
                                 + " if the parameter is missing or has no `=`, or if the URL is invalid.")
-                .overload("(url STRING, name STRING) -> STRING", Implementation.strict((e, v) -> parse((String) v[0])
-                        .map(URI::getRawQuery)
-                        .map(query -> parameter(query, (String) v[1]))
-                        .orElse(null)));
+                .overload(
+                        "(url STRING, name STRING) -> STRING",
+                        Implementation.strict((e, v) -> parse((String) v[0])
+                                .map(URI::getRawQuery)
+                                .map(query -> parameter(query, (String) v[1]))
+                                .orElse(null)));
         return group;
     }
 
     private static void part(Group group, String name, String what, Kind kind, Function<URI, Object> read) {
         group.define("URL_EXTRACT_" + name, "Returns " + what + ". It gives null if the URL has none or is invalid.")
-                .overload("(url STRING) -> " + kind, Implementation.unary(String.class, url -> parse(url)
-                        .map(read)
-                        .orElse(null)));
+                .overload(
+                        "(url STRING) -> " + kind,
+                        Implementation.unary(
+                                String.class, url -> parse(url).map(read).orElse(null)));
     }
 
     private static Optional<URI> parse(String url) {

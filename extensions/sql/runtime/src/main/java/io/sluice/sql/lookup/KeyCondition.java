@@ -37,9 +37,10 @@ public final class KeyCondition {
                 return Optional.empty();
             }
             keys = keys.stream()
-                    .flatMap(start -> values.get().stream().distinct().map(value -> Stream.concat(
-                                    start.stream(), Stream.of(value))
-                            .toList()))
+                    .flatMap(start -> values.get().stream()
+                            .distinct()
+                            .map(value -> Stream.concat(start.stream(), Stream.of(value))
+                                    .toList()))
                     .toList();
         }
         return Optional.of(keys);

@@ -47,8 +47,9 @@ public final class Cleaner {
         Snapshot noted = catalog.latest();
         Set<String> jobs = new HashSet<>(noted.topics().keySet());
         jobs.addAll(noted.statuses().keySet());
-        Stream.of(topics, groups, folders).flatMap(Collection::stream).forEach(name -> Names.job(name)
-                .ifPresent(jobs::add));
+        Stream.of(topics, groups, folders)
+                .flatMap(Collection::stream)
+                .forEach(name -> Names.job(name).ifPresent(jobs::add));
         Set<String> ended = ended(jobs);
         // A process that still runs the query would create its topics again.
         ended.removeIf(job ->

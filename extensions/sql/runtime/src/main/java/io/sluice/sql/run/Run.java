@@ -131,11 +131,16 @@ public final class Run {
 
     private void start() {
         // This may ask another broker than the watch did, which does not know a new topic yet.
-        short replicas = resources.clients().as(query.origin().login(), Names.SESSION, client -> client.topic(
-                        query.sink().topic())
-                .map(Client::replicasLike)
-                .orElseThrow(() -> new RequestException(
-                        Reason.UNAVAILABLE, "The topic " + query.sink().topic() + " is not ready")));
+        short replicas = resources
+                .clients()
+                .as(
+                        query.origin().login(),
+                        Names.SESSION,
+                        client -> client.topic(query.sink().topic())
+                                .map(Client::replicasLike)
+                                .orElseThrow(() -> new RequestException(
+                                        Reason.UNAVAILABLE,
+                                        "The topic " + query.sink().topic() + " is not ready")));
         started = false;
         application = Application.persistent(query, replicas, cached, skipsDeleted, errors, resources);
         healthy = Deadline.after(DELAY_MAX);

@@ -64,14 +64,17 @@ record TopicChanges(PersistentQuery query, QueryTopics known, Map<String, Topic>
     }
 
     private Optional<String> outgrown() {
-        return sources(query).filter(name -> growth(name) != 0).findFirst().flatMap(name -> Execution.of(query.plan())
-                .obstacleToGrowth()
-                .map(obstacle -> "%s. The topic %s had %d, and has %d"
-                        .formatted(
-                                obstacle,
-                                name,
-                                known.byName().get(name).partitions(),
-                                found.get(name).partitions())));
+        return sources(query)
+                .filter(name -> growth(name) != 0)
+                .findFirst()
+                .flatMap(name -> Execution.of(query.plan())
+                        .obstacleToGrowth()
+                        .map(obstacle -> "%s. The topic %s had %d, and has %d"
+                                .formatted(
+                                        obstacle,
+                                        name,
+                                        known.byName().get(name).partitions(),
+                                        found.get(name).partitions())));
     }
 
     private Optional<String> lostExternal() {

@@ -63,9 +63,11 @@ record KsqlDetails(Session session) {
                 .eventTime()
                 .ifPresent(time -> json.put("timestamp", time.column().text()));
         try {
-            session.caller().client().topic(entry.value().topic()).ifPresent(topic -> json.put(
-                            "partitions", topic.partitions().size())
-                    .put("replicas", Client.replicas(topic)));
+            session.caller()
+                    .client()
+                    .topic(entry.value().topic())
+                    .ifPresent(topic ->
+                            json.put("partitions", topic.partitions().size()).put("replicas", Client.replicas(topic)));
         } catch (TopicAuthorizationException hidden) {
             // Owners and administrators see a definition even without a right on its topic.
         }

@@ -162,9 +162,10 @@ record Listings(
     }
 
     private static ObjectNode members(String kind, Stream<ObjectNode> objects, String columns) {
-        return table(kind, columns, objects.map(object -> words(columns)
-                .map(object::get)
-                .toList()));
+        return table(
+                kind,
+                columns,
+                objects.map(object -> words(columns).map(object::get).toList()));
     }
 
     static ObjectNode table(String kind, String columns, Stream<List<?>> rows) {

@@ -91,8 +91,8 @@ record Owned(Catalog catalog, List<Name> sources, List<Name> types, List<Persist
     private static <T> Map<Name, Catalog.Entry<T>> changed(
             Map<Name, Catalog.Entry<T>> entries, List<Name> names, UnaryOperator<Origin> change) {
         Map<Name, Catalog.Entry<T>> all = new HashMap<>(entries);
-        names.forEach(
-                name -> all.compute(name, (same, old) -> new Catalog.Entry<>(old.value(), change.apply(old.origin()))));
+        names.forEach(name ->
+                all.compute(name, (same, old) -> new Catalog.Entry<>(old.value(), change.apply(old.origin()))));
         return all;
     }
 

@@ -93,10 +93,15 @@ final class OwnerChange {
     }
 
     private void require(Stream<TopicRight> rights, String login) {
-        String missing = services.resources().clients().as(login, Names.SESSION, client -> rights.distinct()
-                .filter(right -> !has(client, right))
-                .map(TopicRight::toString)
-                .collect(Collectors.joining(", ")));
+        String missing = services.resources()
+                .clients()
+                .as(
+                        login,
+                        Names.SESSION,
+                        client -> rights.distinct()
+                                .filter(right -> !has(client, right))
+                                .map(TopicRight::toString)
+                                .collect(Collectors.joining(", ")));
         if (!missing.isEmpty()) {
             throw new RequestException(Reason.FORBIDDEN, owner + " needs " + missing + ". Nothing has changed");
         }

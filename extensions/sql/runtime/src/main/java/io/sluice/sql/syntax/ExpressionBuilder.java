@@ -240,16 +240,14 @@ final class ExpressionBuilder extends SqlBaseVisitor<Expression> {
             return located(
                     context.getStop(), () -> Literals.number(digits.contains(".") ? digits : digits + ".", limits));
         }
-        SqlType type =
-                switch (Words.upper(context.getStart())) {
-                    case "DATE" -> SqlType.DATE;
-                    case "TIME" -> SqlType.TIME;
-                    case "TIMESTAMP" -> SqlType.TIMESTAMP;
-                    default ->
-                        throw new SqlException(
-                                "An operator or a comma is missing before this text",
-                                Words.position(context.getStop()));
-                };
+        SqlType type = switch (Words.upper(context.getStart())) {
+            case "DATE" -> SqlType.DATE;
+            case "TIME" -> SqlType.TIME;
+            case "TIMESTAMP" -> SqlType.TIMESTAMP;
+            default ->
+                throw new SqlException(
+                        "An operator or a comma is missing before this text", Words.position(context.getStop()));
+        };
         return build(new Node.Cast(type), context.getStart(), context.STRING());
     }
 

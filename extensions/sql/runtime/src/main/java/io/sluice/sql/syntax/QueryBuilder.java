@@ -125,13 +125,12 @@ final class QueryBuilder {
 
     private Window window(SqlParser.WindowFunctionContext context) {
         Token kind = context.kind.getStart();
-        Window.Type type =
-                switch (Words.upper(kind)) {
-                    case "TUMBLE" -> Window.Type.TUMBLING;
-                    case "HOP" -> Window.Type.HOPPING;
-                    case "SESSION" -> Window.Type.SESSION;
-                    default -> throw new SqlException("Expected TUMBLE, HOP or SESSION", Words.position(kind));
-                };
+        Window.Type type = switch (Words.upper(kind)) {
+            case "TUMBLE" -> Window.Type.TUMBLING;
+            case "HOP" -> Window.Type.HOPPING;
+            case "SESSION" -> Window.Type.SESSION;
+            default -> throw new SqlException("Expected TUMBLE, HOP or SESSION", Words.position(kind));
+        };
         int lengths = context.duration().size();
         if (lengths != (type == Window.Type.HOPPING ? 2 : 1)
                 || (type != Window.Type.SESSION && !context.keyColumns.isEmpty())) {

@@ -62,18 +62,17 @@ public final class Casts {
     }
 
     private static UnaryOperator<Object> fromText(SqlType to) {
-        Function<String, Object> parse =
-                switch (to.kind()) {
-                    case BOOLEAN -> text -> startsWord(text, "true") || startsWord(text, "yes");
-                    case INTEGER -> Integer::valueOf;
-                    case BIGINT -> Long::valueOf;
-                    case DOUBLE -> Casts::parseDouble;
-                    case DECIMAL -> text -> Decimals.parse(text, to, RoundingMode.HALF_UP);
-                    case DATE -> Times::parseDate;
-                    case TIME -> Times::parseTime;
-                    case TIMESTAMP -> Times::parseTimestamp;
-                    default -> null;
-                };
+        Function<String, Object> parse = switch (to.kind()) {
+            case BOOLEAN -> text -> startsWord(text, "true") || startsWord(text, "yes");
+            case INTEGER -> Integer::valueOf;
+            case BIGINT -> Long::valueOf;
+            case DOUBLE -> Casts::parseDouble;
+            case DECIMAL -> text -> Decimals.parse(text, to, RoundingMode.HALF_UP);
+            case DATE -> Times::parseDate;
+            case TIME -> Times::parseTime;
+            case TIMESTAMP -> Times::parseTimestamp;
+            default -> null;
+        };
         if (parse == null) {
             return null;
         }

@@ -186,15 +186,14 @@ final class Simulation {
     private void answer() {
         long caughtUp = askedAt - WRITER_DELAY_MS;
         for (Partition partition : partitions) {
-            End.Writers writers =
-                    switch (partition.kind) {
-                        case DERIVED, UNORDERED ->
-                            new End.Writers(
-                                    Order.valueOf(partition.kind.name()),
-                                    caughtUp,
-                                    streamTimes.floorEntry(caughtUp).getValue());
-                        default -> End.Writers.NONE;
-                    };
+            End.Writers writers = switch (partition.kind) {
+                case DERIVED, UNORDERED ->
+                    new End.Writers(
+                            Order.valueOf(partition.kind.name()),
+                            caughtUp,
+                            streamTimes.floorEntry(caughtUp).getValue());
+                default -> End.Writers.NONE;
+            };
             int end = mistake == Mistake.EMPTY_QUEUE_IS_AT_ITS_END ? partition.fetched : partition.endAt(askedAt);
             if (mistake != Mistake.IDLE_PARTITION_HOLDS_BACK || end > 0) {
                 partition.queue.endsAt(

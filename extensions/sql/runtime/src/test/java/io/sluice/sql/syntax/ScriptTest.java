@@ -67,8 +67,9 @@ class ScriptTest {
     void aMistakeHasItsLineColumnAndCause(String statement, int column, String cause) {
         assertThatThrownBy(() -> parse("DROP STREAM a;\r\n\r\n" + statement, Bindings.NONE))
                 .hasMessageContaining(cause)
-                .isInstanceOfSatisfying(SqlException.class, mistake -> assertThat(mistake.position())
-                        .contains(new Position(3, column)));
+                .isInstanceOfSatisfying(
+                        SqlException.class,
+                        mistake -> assertThat(mistake.position()).contains(new Position(3, column)));
     }
 
     @ParameterizedTest

@@ -81,15 +81,14 @@ final class MySqlServer implements Server {
     @Override
     public String canonical(Table.Column column, String stored) {
         String type = column.type().sql();
-        String value =
-                switch (type.replaceFirst("\\W.*", "")) {
-                    case "bit", "year", "int" -> "@ + 0";
-                    case "float", "double", "real" -> "CAST(@ AS double)";
-                    case "dec", "decimal" -> "CAST(@ AS decimal" + type.substring(type.indexOf('(')) + ")";
-                    case "time" -> "CAST(@ AS time(6))";
-                    case "datetime", "timestamp" -> "CAST(@ AS datetime(6))";
-                    default -> type.matches("geom.*|(multi)?(point|linestring|polygon)") ? geometry(stored) : "@";
-                };
+        String value = switch (type.replaceFirst("\\W.*", "")) {
+            case "bit", "year", "int" -> "@ + 0";
+            case "float", "double", "real" -> "CAST(@ AS double)";
+            case "dec", "decimal" -> "CAST(@ AS decimal" + type.substring(type.indexOf('(')) + ")";
+            case "time" -> "CAST(@ AS time(6))";
+            case "datetime", "timestamp" -> "CAST(@ AS datetime(6))";
+            default -> type.matches("geom.*|(multi)?(point|linestring|polygon)") ? geometry(stored) : "@";
+        };
         String text = stored.matches(".*(binary|blob)") ? "hex(@)" : "CONVERT(" + value + " USING utf8mb4)";
         return "hex(" + text.replace("@", column.name()) + ")";
     }

@@ -127,13 +127,12 @@ final class DatabaseCheck {
 
     private boolean refuses(Finding finding) {
         boolean isNamed = settings.all().get(TABLES) != null;
-        boolean applies =
-                switch (finding.refuses()) {
-                    case ALWAYS -> true;
-                    case IF_ASKED -> isNamed || settings.isTrue(CHECK);
-                    case IF_NAMED -> isNamed;
-                    case NEVER -> false;
-                };
+        boolean applies = switch (finding.refuses()) {
+            case ALWAYS -> true;
+            case IF_ASKED -> isNamed || settings.isTrue(CHECK);
+            case IF_NAMED -> isNamed;
+            case NEVER -> false;
+        };
         return applies
                 && (finding.tables().isEmpty()
                         || changesPublishing()

@@ -40,8 +40,9 @@ final class NameList {
     /** The list that matches only these tables. */
     static String of(List<Table> tables) {
         return tables.stream()
-                .map(table -> SPECIAL.matcher(table.name()).replaceAll(special -> "\\\\x%02x"
-                        .formatted((int) special.group().charAt(0))))
+                .map(table -> SPECIAL.matcher(table.name())
+                        .replaceAll(special ->
+                                "\\\\x%02x".formatted((int) special.group().charAt(0))))
                 .map(name -> "(?-i)" + name.replace(".", "\\."))
                 .collect(Collectors.joining(","));
     }

@@ -18,8 +18,9 @@ final class Partitions {
         tables.forEach(table -> byName.put(table.name(), table));
         for (Table table : tables) {
             if (!table.is(Trait.PARTITIONED)) {
-                above(table).forEach(ancestor -> leaves.computeIfAbsent(ancestor.name(), name -> new ArrayList<>())
-                        .add(table));
+                above(table)
+                        .forEach(ancestor -> leaves.computeIfAbsent(ancestor.name(), name -> new ArrayList<>())
+                                .add(table));
             }
         }
     }

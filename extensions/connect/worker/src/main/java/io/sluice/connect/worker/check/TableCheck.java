@@ -73,8 +73,9 @@ final class TableCheck {
 
     /** Debezium replaces each half of a surrogate pair. */
     private static String topic(Table table) {
-        return NOT_IN_TOPIC.matcher(table.name()).replaceAll(found -> "_"
-                .repeat(found.group().length()));
+        return NOT_IN_TOPIC
+                .matcher(table.name())
+                .replaceAll(found -> "_".repeat(found.group().length()));
     }
 
     /** A transformation may keep the tables apart, or merge them on purpose. */

@@ -44,28 +44,27 @@ final class FromAvro {
     private SchemaBuilder type(org.apache.avro.Schema avro, int depth) {
         JsonNode json = attributes.computeIfAbsent(avro, type -> Json.MAPPER.valueToTree(type.getObjectProps()));
         size.addType(depth, json);
-        SchemaBuilder schema =
-                switch (avro.getType()) {
-                    case NULL -> SchemaBuilder.string().optional();
-                    case BOOLEAN -> SchemaBuilder.bool();
-                    case INT -> integer(json.path(Attributes.TYPE).asText());
-                    case LONG -> SchemaBuilder.int64();
-                    case FLOAT -> SchemaBuilder.float32();
-                    case DOUBLE -> SchemaBuilder.float64();
-                    case STRING, ENUM -> SchemaBuilder.string();
-                    case BYTES -> SchemaBuilder.bytes();
-                    case FIXED -> {
-                        size.addBytes(avro.getFixedSize());
-                        yield SchemaBuilder.bytes();
-                    }
-                    case MAP ->
-                        SchemaBuilder.map(
-                                Schema.STRING_SCHEMA,
-                                type(avro.getValueType(), depth + 1).build());
-                    case ARRAY -> array(avro.getElementType(), depth + 1);
-                    case RECORD -> record(avro, depth + 1);
-                    case UNION -> union(avro, depth + 1);
-                };
+        SchemaBuilder schema = switch (avro.getType()) {
+            case NULL -> SchemaBuilder.string().optional();
+            case BOOLEAN -> SchemaBuilder.bool();
+            case INT -> integer(json.path(Attributes.TYPE).asText());
+            case LONG -> SchemaBuilder.int64();
+            case FLOAT -> SchemaBuilder.float32();
+            case DOUBLE -> SchemaBuilder.float64();
+            case STRING, ENUM -> SchemaBuilder.string();
+            case BYTES -> SchemaBuilder.bytes();
+            case FIXED -> {
+                size.addBytes(avro.getFixedSize());
+                yield SchemaBuilder.bytes();
+            }
+            case MAP ->
+                SchemaBuilder.map(
+                        Schema.STRING_SCHEMA,
+                        type(avro.getValueType(), depth + 1).build());
+            case ARRAY -> array(avro.getElementType(), depth + 1);
+            case RECORD -> record(avro, depth + 1);
+            case UNION -> union(avro, depth + 1);
+        };
         if (avro.getLogicalType() instanceof LogicalTypes.Decimal decimal) {
             schema.parameter(Decimal.SCALE_FIELD, Integer.toString(decimal.getScale()));
             if (!json.has(Attributes.NAME)) {

@@ -57,12 +57,11 @@ final class RecordReader {
     private Optional<Schema> translate(RegisteredSchema registered, Codec codec) {
         SchemaSize size = new SchemaSize();
         try {
-            Schema schema =
-                    switch (registered.type()) {
-                        case AVRO -> FromAvro.of(((AvroSchema) registered.parsed()).avro(), size);
-                        case JSON -> FromJsonSchema.of(((JsonSchema) registered.parsed()).tree(), size);
-                        case PROTOBUF -> FromProtobuf.of(((ProtobufCodec) codec).descriptor(), size);
-                    };
+            Schema schema = switch (registered.type()) {
+                case AVRO -> FromAvro.of(((AvroSchema) registered.parsed()).avro(), size);
+                case JSON -> FromJsonSchema.of(((JsonSchema) registered.parsed()).tree(), size);
+                case PROTOBUF -> FromProtobuf.of(((ProtobufCodec) codec).descriptor(), size);
+            };
             cachedTypes += size.types();
             return Optional.of(schema);
         } catch (Schemaless | DataException e) {

@@ -40,8 +40,9 @@ public final class PluginCheck {
         for (String setting : List.of("key.converter", "value.converter")) {
             if (all.get(setting).value() instanceof Class<?> converter) {
                 var check = new ConverterCheck(converter, setting, Utils.entriesWithPrefix(settings, setting + "."));
-                check.refusals(source).forEach((name, line) -> all.computeIfAbsent(name, ConfigValue::new)
-                        .addErrorMessage(line));
+                check.refusals(source)
+                        .forEach((name, line) ->
+                                all.computeIfAbsent(name, ConfigValue::new).addErrorMessage(line));
                 check.warning(source).ifPresent(line -> warn(all.computeIfAbsent(WARNINGS, ConfigValue::new), line));
             }
         }

@@ -69,8 +69,9 @@ public record TruncateSettings(Map<String, String> all) {
 
     /** The prefixes of the transformations of a class. Connect also accepts a class without its package. */
     private Stream<String> transforms(String type) {
-        return list("transforms").map(alias -> "transforms." + alias).filter(prefix -> text(prefix + ".type")
-                .matches("(io\\.debezium\\..*\\.)?" + type));
+        return list("transforms")
+                .map(alias -> "transforms." + alias)
+                .filter(prefix -> text(prefix + ".type").matches("(io\\.debezium\\..*\\.)?" + type));
     }
 
     private Stream<String> list(String key) {

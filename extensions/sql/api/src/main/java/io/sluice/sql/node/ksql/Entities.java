@@ -232,12 +232,11 @@ record Entities(JsonNode queries) {
     private static ObjectNode query(JsonNode query) {
         ObjectNode shown = SqlProcess.JSON.createObjectNode();
         if (!query.isMissingNode()) {
-            String state =
-                    switch (query.path("state").asText()) {
-                        case "running", "starting" -> "RUNNING";
-                        case "paused" -> "PAUSED";
-                        default -> "ERROR";
-                    };
+            String state = switch (query.path("state").asText()) {
+                case "running", "starting" -> "RUNNING";
+                case "paused" -> "PAUSED";
+                default -> "ERROR";
+            };
             shown.put("id", query.path("id").asText())
                     .put("queryType", "PERSISTENT")
                     .put("state", state)

@@ -46,10 +46,12 @@ record InsertRoute(HttpServices http, SqlCalls calls) implements Endpoint.Handle
                 .text(exchange)
                 .via(Framing.delimiter(LINE_END, lineMax, FramingTruncation.ALLOW))
                 .mapError(new PFBuilder<Throwable, Throwable>()
-                        .match(FramingException.class, e -> Problem.of(
-                                        ProblemKind.TOO_LARGE,
-                                        "A line is longer than sluice.sql.row.bytes.max=" + lineMax + ".")
-                                .asException())
+                        .match(
+                                FramingException.class,
+                                e -> Problem.of(
+                                                ProblemKind.TOO_LARGE,
+                                                "A line is longer than sluice.sql.row.bytes.max=" + lineMax + ".")
+                                        .asException())
                         .build())
                 .filter(line -> !line.utf8String().isBlank())
                 .prefixAndTail(1)

@@ -28,8 +28,9 @@ public final class LiveQueries implements Service, HttpApi {
     public Instance open(Node node, ServiceContext context) {
         ActorSystem<?> system = context.system();
         SqlProcess process = node.service(SqlProcess.class);
-        var runs = new RunRenewal(request -> process.ask("/runs", request), task -> system.scheduler()
-                .scheduleOnce(RENEWAL, task, system.executionContext()));
+        var runs = new RunRenewal(
+                request -> process.ask("/runs", request),
+                task -> system.scheduler().scheduleOnce(RENEWAL, task, system.executionContext()));
         var topics = new RunTopics(
                 node::subscriptions, name -> node.metadata().topic(name).isPresent(), RENEWAL.multipliedBy(2));
         return new Running(List.of(new QueryStreams(

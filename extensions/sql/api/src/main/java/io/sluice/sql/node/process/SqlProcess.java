@@ -45,15 +45,14 @@ public interface SqlProcess {
 
     /** An error of the process, with its place. The members can be changed. */
     static Problem problem(JsonNode error) {
-        ProblemKind kind =
-                switch (error.path("kind").asText()) {
-                    case "invalid" -> ProblemKind.BAD_SQL;
-                    case "live" -> ProblemKind.LIVE_QUERY;
-                    case "forbidden" -> ProblemKind.FORBIDDEN;
-                    case "limit" -> ProblemKind.SQL_LIMIT;
-                    case "unavailable" -> ProblemKind.SQL_UNAVAILABLE;
-                    default -> ProblemKind.INTERNAL;
-                };
+        ProblemKind kind = switch (error.path("kind").asText()) {
+            case "invalid" -> ProblemKind.BAD_SQL;
+            case "live" -> ProblemKind.LIVE_QUERY;
+            case "forbidden" -> ProblemKind.FORBIDDEN;
+            case "limit" -> ProblemKind.SQL_LIMIT;
+            case "unavailable" -> ProblemKind.SQL_UNAVAILABLE;
+            default -> ProblemKind.INTERNAL;
+        };
         Map<String, Object> more = new LinkedHashMap<>();
         for (String name : List.of("line", "column", "statement", "rest")) {
             JsonNode value = error.path(name);

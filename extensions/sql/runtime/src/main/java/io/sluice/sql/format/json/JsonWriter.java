@@ -52,17 +52,15 @@ final class JsonWriter implements RowWriter {
     }
 
     private Consumer<Object> encoder(SqlType type) {
-        Consumer<Object> present =
-                switch (type.kind()) {
-                    case INTEGER, BIGINT -> value -> out.addDigits(((Number) value).longValue());
-                    case DOUBLE ->
-                        value -> out.add(Double.isFinite((double) value) ? value.toString() : "\"" + value + "\"");
-                    case STRING, BYTES -> value -> string(Values.text(value, type));
-                    case ARRAY -> array(encoder(type.element()));
-                    case MAP -> hasSchema ? entries(type) : map(encoder(type.value()));
-                    case STRUCT -> struct(type.fields());
-                    default -> value -> out.add(TopicText.format(value, type));
-                };
+        Consumer<Object> present = switch (type.kind()) {
+            case INTEGER, BIGINT -> value -> out.addDigits(((Number) value).longValue());
+            case DOUBLE -> value -> out.add(Double.isFinite((double) value) ? value.toString() : "\"" + value + "\"");
+            case STRING, BYTES -> value -> string(Values.text(value, type));
+            case ARRAY -> array(encoder(type.element()));
+            case MAP -> hasSchema ? entries(type) : map(encoder(type.value()));
+            case STRUCT -> struct(type.fields());
+            default -> value -> out.add(TopicText.format(value, type));
+        };
         return value -> {
             if (value == null) {
                 out.add(NULL);

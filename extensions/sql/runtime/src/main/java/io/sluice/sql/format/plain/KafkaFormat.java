@@ -67,23 +67,18 @@ public final class KafkaFormat implements RowFormat {
         if (layout.fields().isEmpty()) {
             return new NoFormat().writer(layout);
         }
-        Function<Object, byte[]> bytes =
-                switch (layout.fields().get(0).type().kind()) {
-                    case INTEGER ->
-                        value -> ByteBuffer.allocate(Integer.BYTES)
-                                .putInt((int) value)
-                                .array();
-                    case BIGINT ->
-                        value -> ByteBuffer.allocate(Long.BYTES)
-                                .putLong((long) value)
-                                .array();
-                    case DOUBLE ->
-                        value -> ByteBuffer.allocate(Double.BYTES)
-                                .putDouble((double) value)
-                                .array();
-                    case STRING -> value -> ((String) value).getBytes(UTF_8);
-                    default -> Values::bytes;
-                };
+        Function<Object, byte[]> bytes = switch (layout.fields().get(0).type().kind()) {
+            case INTEGER ->
+                value -> ByteBuffer.allocate(Integer.BYTES).putInt((int) value).array();
+            case BIGINT ->
+                value -> ByteBuffer.allocate(Long.BYTES).putLong((long) value).array();
+            case DOUBLE ->
+                value -> ByteBuffer.allocate(Double.BYTES)
+                        .putDouble((double) value)
+                        .array();
+            case STRING -> value -> ((String) value).getBytes(UTF_8);
+            default -> Values::bytes;
+        };
         return (row, offset) -> row[offset] == null ? null : bytes.apply(row[offset]);
     }
 

@@ -65,14 +65,13 @@ record PostgresColumn(
     private static final String PLACEHOLDER = "__debezium_unavailable_value";
 
     static PostgresColumn of(ResultSet row) throws SQLException {
-        String base =
-                switch (row.getString("kind")) {
-                    case "e" -> PostgresType.ENUM;
-                    case "c", "m" -> PostgresType.COMPOUND;
-                    case "d" -> "a domain";
-                    case "r" -> PostgresType.range(row.getString("base"));
-                    default -> row.getBoolean("is_local_money") ? "money in a local format" : row.getString("base");
-                };
+        String base = switch (row.getString("kind")) {
+            case "e" -> PostgresType.ENUM;
+            case "c", "m" -> PostgresType.COMPOUND;
+            case "d" -> "a domain";
+            case "r" -> PostgresType.range(row.getString("base"));
+            default -> row.getBoolean("is_local_money") ? "money in a local format" : row.getString("base");
+        };
         var type = new PostgresType(
                 row.getString("declared"),
                 base,

@@ -73,12 +73,11 @@ final class SourceSettings {
 
     /** @param digits those of a second */
     Optional<String> times(int digits) {
-        boolean exact =
-                switch (timeMode()) {
-                    case "adaptive", "adaptive_time_microseconds", "microseconds", "isostring" -> true;
-                    case "connect" -> digits <= 3;
-                    default -> false;
-                };
+        boolean exact = switch (timeMode()) {
+            case "adaptive", "adaptive_time_microseconds", "microseconds", "isostring" -> true;
+            case "connect" -> digits <= 3;
+            default -> false;
+        };
         return when(!exact, "not every value arrives with this time.precision.mode; remove that setting");
     }
 
