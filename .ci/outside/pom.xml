@@ -32,7 +32,8 @@
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-client</artifactId><version>${sluice.version}</version></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-deploy</artifactId><version>${sluice.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-s3</artifactId><version>${sluice.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>6.1.3</version><scope>test</scope></dependency>
+    <!-- Sluice's own tests use JUnit 6, so this project shows that the broker for tests also works with JUnit 5. -->
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>5.14.5</version><scope>test</scope></dependency>
   </dependencies>
 
   <build>

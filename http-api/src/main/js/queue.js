@@ -149,7 +149,7 @@ class Queue {
         if (locked && outcome === 'renew') this.#hold(delivery);
         if (delay !== undefined && error?.code === 'ACK_REFUSED') this.#refused.add(delivery);
         if (error) reject(error);
-        else resolve();
+        else resolve(undefined);
       };
       // the node answers in order
       this.#answers.push(settle);

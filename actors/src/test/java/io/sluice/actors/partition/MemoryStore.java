@@ -25,8 +25,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /** A log in memory, one offset an append, that can be told to fail. An empty buffer is a bad batch. */
-/** The log's actor alone writes these; tests read them. */
-@SuppressWarnings("NonAtomicVolatileUpdate")
+@SuppressWarnings("NonAtomicVolatileUpdate") // The log's actor alone writes the counters.
 final class MemoryStore implements PartitionStore {
     final List<Integer> writes = new ArrayList<>();
     final BlockingQueue<Boolean> plannedWithAllReplicas = new LinkedBlockingQueue<>();

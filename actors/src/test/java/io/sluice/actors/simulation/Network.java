@@ -48,7 +48,8 @@ public final class Network<R> {
         if (overtaking > 0 && random.nextInt(100) < overtaking) {
             return inFlight.remove(inFlight.size() - 1);
         }
-        int index = Math.min(random.nextInt(inFlight.size()), random.nextInt(inFlight.size()));
+        int first = random.nextInt(inFlight.size());
+        int index = Math.min(first, random.nextInt(inFlight.size()));
         return inFlight.remove(index);
     }
 

@@ -35,6 +35,7 @@ final class SluiceExtension implements ParameterResolver {
         return parameter.isAnnotated(Bootstrap.class) ? broker.bootstrap() : broker;
     }
 
+    @SuppressWarnings("deprecation") // Users of JUnit 5 do not have the method that replaces getOrComputeIfAbsent.
     private static SluiceBroker broker(ExtensionContext context) {
         ExtensionContext ofClass = annotated(context);
         SluiceTest wanted = annotation(ofClass).orElseThrow();

@@ -10,7 +10,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A JUnit 5 test class with a broker: one for all of its tests, started before the first that asks for it and closed after the last. Parameters of
+ * A JUnit test class with a broker: one for all of its tests, started before the first that asks for it and closed after the last. Parameters of
  * constructors, tests and life-cycle methods may be its address ({@link Bootstrap}) or the {@link SluiceBroker} itself.
  *
  * <pre>{@code

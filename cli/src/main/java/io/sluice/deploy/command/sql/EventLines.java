@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** The lines of an answer, fetched one at a time. Java 17's own stream of lines ignores an interrupt, and so Ctrl-C. */
+/** The lines of an answer, fetched one at a time. Ctrl-C ends the wait for a line. */
 final class EventLines implements Flow.Subscriber<String>, AutoCloseable {
     /** At most the line that was asked for, and the end. */
     private final BlockingQueue<Optional<String>> arrived = new LinkedBlockingQueue<>();

@@ -227,7 +227,6 @@ class TestClusterIT {
         }
     }
 
-    /** Sends a request, and waits for the answer. */
     /** By FIN or by RST: a process that is killed with bytes that it had not read resets its connections. */
     private static boolean hasEnded(Socket open) throws IOException {
         open.setSoTimeout(HEALED_WITHIN_MS);
