@@ -411,7 +411,7 @@ class CommandsIT {
         assertThat(json("groups", "configure", topic, "--all-configs", "--json")
                         .at("/configs/" + start)
                         .asText())
-                .isEqualTo("latest");
+                .isEqualTo("creation");
         assertThat(sluice("groups", "configure", topic, "--default", letters)).contains("has only default settings");
     }
 

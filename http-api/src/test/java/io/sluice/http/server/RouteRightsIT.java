@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RouteRightsIT {
     /**
      * Request | status | rights | what the response omits without them, if it is not refused. {@code @} is the name of a topic, a group and a writer that exist.
-     * The tests of the sockets cover the rights inside a WebSocket.
+     * A third word of a right is a prefix of that name. The tests of the sockets cover the rights inside a WebSocket.
      */
     private static final String TABLE = """
             GET /health/live | 200 | open
@@ -134,11 +134,11 @@ class RouteRightsIT {
             DELETE /v1/groups/@ | 204 | DELETE GROUP
             GET /v1/queues/@ | 200 | DESCRIBE GROUP
             GET /v1/queues/@?configs=all | 200 | DESCRIBE GROUP, DESCRIBE_CONFIGS GROUP
-            PATCH /v1/queues/@ {} | 400 | ALTER_CONFIGS GROUP
+            PATCH /v1/queues/@ {'configs': {'no.such.key': 1}} | 400 | ALTER_CONFIGS GROUP
             POST /v1/queues/@/lease {'topics': ['@'], 'wait': 1} | 200 | READ GROUP, READ TOPIC
             POST /v1/queues/@/acks {'lease': '00000000-0000-0000-0000-000000000001', 'topic': '@', 'partition': 0, 'accept': [[5, 5]]} | 409 | READ GROUP, READ TOPIC
             GET /v1/queues/@/stream?topics=@ | 200 | READ GROUP, READ TOPIC
-            POST /v1/queues/@/redrive {'partition': 0, 'offset': 0} | 404 | READ GROUP
+            POST /v1/queues/@/redrive {'partition': 0, 'offset': 0} | 404 | READ GROUP, READ TOPIC dlq.
             """;
 
     private static final AtomicInteger NAMES = new AtomicInteger(1000);
@@ -184,7 +184,8 @@ class RouteRightsIT {
                             Operation.valueOf(right[0]),
                             right[1].equals("CLUSTER")
                                     ? Resource.CLUSTER
-                                    : new Resource(ResourceType.valueOf(right[1]), name)))
+                                    : new Resource(
+                                            ResourceType.valueOf(right[1]), (right.length > 2 ? right[2] : "") + name)))
                     .toList();
         }
 
@@ -347,7 +348,8 @@ class RouteRightsIT {
             acls.add(new Acl(
                     type == ResourceType.CLUSTER
                             ? needed.pattern()
-                            : new ResourcePattern(type, "name-", PatternType.PREFIXED),
+                            : new ResourcePattern(
+                                    type, needed.pattern().name().replace(name, "name-"), PatternType.PREFIXED),
                     Principal.user(denied),
                     Acl.WILDCARD,
                     needed.operation(),
