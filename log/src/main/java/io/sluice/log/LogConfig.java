@@ -13,6 +13,7 @@ import io.sluice.log.batch.Compression;
  * @param retentionMs {@code retention.ms}; -1 is for ever. See {@link #RETENTION_UNSET}
  * @param retentionBytes {@code retention.bytes}; -1 is no limit
  * @param maxMessageBytes {@code max.message.bytes}: the largest batch
+ * @param maxRecordBytes {@code max.decompressed.message.bytes}: the largest record in a compressed batch
  * @param compact {@code cleanup.policy} contains {@code compact}
  * @param delete {@code cleanup.policy} contains {@code delete}
  * @param compression {@code compression.type}; null is {@code producer}
@@ -35,6 +36,7 @@ public record LogConfig(
         long retentionMs,
         long retentionBytes,
         int maxMessageBytes,
+        int maxRecordBytes,
         boolean compact,
         boolean delete,
         Compression compression,
@@ -75,6 +77,7 @@ public record LogConfig(
                 retentionMs,
                 retentionBytes,
                 maxMessageBytes,
+                maxRecordBytes,
                 compact,
                 delete,
                 compression,
@@ -100,6 +103,7 @@ public record LogConfig(
             604_800_000L,
             -1,
             1_048_588,
+            Integer.MAX_VALUE - 8,
             false,
             true,
             null,

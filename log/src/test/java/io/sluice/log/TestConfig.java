@@ -10,6 +10,7 @@ public final class TestConfig {
     private int indexIntervalBytes = LogConfig.DEFAULTS.indexIntervalBytes();
     private long retentionMs = LogConfig.DEFAULTS.retentionMs();
     private long retentionBytes = LogConfig.DEFAULTS.retentionBytes();
+    private int maxRecordBytes = LogConfig.DEFAULTS.maxRecordBytes();
     private int maxMessageBytes = LogConfig.DEFAULTS.maxMessageBytes();
     private boolean compact;
     private double minDirtyRatio = LogConfig.DEFAULTS.minCleanableDirtyRatio();
@@ -42,6 +43,11 @@ public final class TestConfig {
 
     public TestConfig retentionBytes(long bytes) {
         retentionBytes = bytes;
+        return this;
+    }
+
+    public TestConfig maxRecordBytes(int bytes) {
+        maxRecordBytes = bytes;
         return this;
     }
 
@@ -100,6 +106,7 @@ public final class TestConfig {
                 retentionMs,
                 retentionBytes,
                 maxMessageBytes,
+                maxRecordBytes,
                 compact,
                 !compact,
                 compression,

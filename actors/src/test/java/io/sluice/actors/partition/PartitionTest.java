@@ -497,6 +497,7 @@ class PartitionTest {
                 d.retentionMs(),
                 d.retentionBytes(),
                 d.maxMessageBytes(),
+                d.maxRecordBytes(),
                 d.compact(),
                 d.delete(),
                 d.compression(),

@@ -200,6 +200,7 @@ class TooFewReplicasTest {
                 d.retentionMs(),
                 d.retentionBytes(),
                 d.maxMessageBytes(),
+                d.maxRecordBytes(),
                 d.compact(),
                 d.delete(),
                 d.compression(),

@@ -48,6 +48,7 @@ class SnapshotSourceTest {
             -1,
             -1,
             4_096,
+            LogConfig.DEFAULTS.maxRecordBytes(),
             true,
             false,
             null,

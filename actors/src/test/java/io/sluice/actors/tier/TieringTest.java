@@ -227,6 +227,7 @@ class TieringTest {
                 config.retentionMs(),
                 config.retentionBytes(),
                 config.maxMessageBytes(),
+                config.maxRecordBytes(),
                 config.compact(),
                 false,
                 config.compression(),

@@ -78,6 +78,7 @@ public class CompactionBenchmark {
                 d.retentionMs(),
                 d.retentionBytes(),
                 d.maxMessageBytes(),
+                d.maxRecordBytes(),
                 true,
                 false,
                 d.compression(),

@@ -70,6 +70,7 @@ public final class TopicConfigs {
                     retentionMs(),
                     key("retention.bytes").longValue(),
                     key("max.message.bytes").intValue(),
+                    key("max.decompressed.message.bytes").intValue(),
                     policies.contains("compact") && !tiered,
                     policies.contains("delete"),
                     compression,

@@ -26,6 +26,7 @@ public final class MetadataLogConfig {
                 -1,
                 -1,
                 METADATA_SEGMENT_BYTES,
+                LogConfig.DEFAULTS.maxRecordBytes(),
                 false,
                 false,
                 none,

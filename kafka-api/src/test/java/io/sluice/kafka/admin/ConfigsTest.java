@@ -117,7 +117,7 @@ class ConfigsTest {
 
         // Then
         assertThat(result.errorCode()).isZero();
-        assertThat(result.configs()).hasSize(33);
+        assertThat(result.configs()).hasSize(34);
         DescribeConfigsResourceResult retention = key(result, "retention.ms");
         assertThat(retention.value()).isEqualTo("3600000");
         assertThat(retention.readOnly()).isFalse();

@@ -181,6 +181,12 @@ public final class AppendChecks {
                 return faults.rejected(count);
             }
         }
+        if (origin == AppendOrigin.CLIENT
+                && codec != Compression.NONE
+                && scan.largestBytes() > config.maxRecordBytes()) {
+            return invalid("record of " + scan.largestBytes() + " bytes is larger than max.decompressed.message.bytes="
+                    + config.maxRecordBytes());
+        }
         if (!config.logAppendTime() && BatchHeader.maxTimestamp(batches, at) != scan.maxTimestampMs()) {
             BatchHeader.stampMaxTimestamp(batches, at, scan.maxTimestampMs());
         }

@@ -26,6 +26,7 @@ public final class RecordScan implements RecordView {
     private long maxTimestampMs;
     private int maxTimestampIndex;
     private int firstKeyless;
+    private int largestBytes;
 
     private ByteBuffer buffer;
     /** The buffer's array, if it has one. With both kinds of buffer at one call site, the compiler does not inline the reads. */
@@ -59,6 +60,11 @@ public final class RecordScan implements RecordView {
         return firstKeyless;
     }
 
+    /** The size of the largest record, without the field that states it. */
+    public int largestBytes() {
+        return largestBytes;
+    }
+
     /**
      * Walks {@code count} records from position to limit, which stay.
      *
@@ -75,6 +81,7 @@ public final class RecordScan implements RecordView {
         maxTimestampMs = BatchHeader.NO_TIMESTAMP;
         maxTimestampIndex = -1;
         firstKeyless = -1;
+        largestBytes = 0;
         if (count > records.remaining() / SMALLEST_RECORD_BYTES) {
             throw new CorruptBatchException(count + " records do not fit into " + records.remaining() + " bytes");
         }
@@ -105,6 +112,7 @@ public final class RecordScan implements RecordView {
             throw new CorruptBatchException(
                     "record " + index + " says " + length + " bytes, " + (end - at) + " are left");
         }
+        largestBytes = Math.max(largestBytes, length);
         int recordEnd = at + length;
         at++; // attributes: none are defined
         long timestampMs = baseTimestampMs + readLong();

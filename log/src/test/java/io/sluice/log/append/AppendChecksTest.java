@@ -13,6 +13,7 @@ import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.batch.Compression;
 import io.sluice.log.batch.Decompressors;
+import io.sluice.log.batch.RecordScan;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
@@ -92,6 +93,18 @@ class AppendChecksTest {
                         batch,
                         new TestConfig().maxMessageBytes(batch.remaining()).build()))
                 .isNull();
+    }
+
+    @Test
+    void onlyACompressedRecordBeyondItsLimitIsRefused() {
+        int bytes = VALUE.length + RecordScan.SMALLEST_RECORD_BYTES - 1;
+        ByteBuffer compressed = records(20).compression(Compression.LZ4).build();
+        LogConfig tooSmall = new TestConfig().maxRecordBytes(bytes - 1).build();
+
+        assertRefused(check(compressed, tooSmall), ErrorCode.INVALID_RECORD, "max.decompressed.message.bytes");
+        assertThat(check(compressed, new TestConfig().maxRecordBytes(bytes).build()))
+                .isNull();
+        assertThat(check(records(20).build(), tooSmall)).isNull();
     }
 
     @Test

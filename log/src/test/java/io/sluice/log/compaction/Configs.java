@@ -22,6 +22,7 @@ final class Configs {
                 d.retentionMs(),
                 d.retentionBytes(),
                 d.maxMessageBytes(),
+                d.maxRecordBytes(),
                 true,
                 false,
                 d.compression(),

@@ -162,6 +162,7 @@ class RetentionPolicyTest {
                 retentionMs,
                 retentionBytes,
                 d.maxMessageBytes(),
+                d.maxRecordBytes(),
                 !delete,
                 delete,
                 codec,

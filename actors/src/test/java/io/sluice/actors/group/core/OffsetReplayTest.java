@@ -57,6 +57,7 @@ class OffsetReplayTest {
             -1,
             -1,
             2_048,
+            LogConfig.DEFAULTS.maxRecordBytes(),
             true,
             false,
             null,

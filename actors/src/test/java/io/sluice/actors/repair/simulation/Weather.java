@@ -80,6 +80,7 @@ final class Weather {
                 -1,
                 -1,
                 usual.maxMessageBytes(),
+                usual.maxRecordBytes(),
                 compacted,
                 true,
                 null,

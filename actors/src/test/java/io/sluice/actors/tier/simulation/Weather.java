@@ -97,6 +97,7 @@ final class Weather {
                 random.nextInt(4) == 0 ? 2_000 + random.nextInt(10_000) : -1,
                 random.nextInt(4) == 0 ? 300 + random.nextInt(2_000) : -1,
                 usual.maxMessageBytes(),
+                usual.maxRecordBytes(),
                 false,
                 true,
                 null,

@@ -63,6 +63,7 @@ final class ReplicatedLog {
                 -1,
                 -1,
                 segmentBytes,
+                LogConfig.DEFAULTS.maxRecordBytes(),
                 compact,
                 !compact,
                 null,
