@@ -24,6 +24,9 @@ final class TopicConfigureCommand implements Callable<Integer> {
     @Mixin
     private Output output;
 
+    @Mixin
+    private Confirmation confirmation;
+
     @Parameters(index = "0", arity = "0..1", paramLabel = "TOPIC")
     private String name;
 
@@ -91,7 +94,8 @@ final class TopicConfigureCommand implements Callable<Integer> {
     }
 
     private void configureOne(Admin admin, List<AlterConfigOp> changes) throws Exception {
-        TopicsCommand.describeOne(connection, admin, name);
+        new RetentionChange(connection, admin, TopicsCommand.describeOne(connection, admin, name))
+                .confirm(changes, confirmation);
         ReplicaChange change = replicas == null ? null : new ReplicaChange(connection, admin, replicas);
         if (change != null) {
             change.planTopic(name, set == null ? Map.of() : set);

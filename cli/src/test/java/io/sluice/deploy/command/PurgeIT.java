@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.deploy.command.Cli.Said;
 import io.sluice.deploy.testing.SluiceBroker;
 import io.sluice.deploy.testing.SluiceTest;
+import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code topics purge}. Each test has a topic of its own, with three records in each of its two partitions, of the years 2001 to 2003. */
 @SluiceTest
@@ -24,7 +27,8 @@ class PurgeIT {
 
     @BeforeEach
     void fillTheTopic(TestInfo test) {
-        topic = test.getTestMethod().orElseThrow().getName();
+        topic = test.getTestMethod().orElseThrow().getName()
+                + Integer.toHexString(test.getDisplayName().hashCode());
         cli.out("topics", "create", topic, "-p", "2", "-c", "retention.ms=-1");
         StringBuilder lines = new StringBuilder();
         for (int partition = 0; partition < 2; partition++) {
@@ -50,6 +54,35 @@ class PurgeIT {
         assertThat(cli.out("topics", "purge", topic, "--yes")).isEqualTo("deleted 6 records of " + topic + "\n");
         assertThat(left()).isEmpty();
         assertThat(cli.out("topics", "purge", topic)).isEqualTo("deleted 0 records of " + topic + "\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"retention.ms=7", "--default=retention.ms"})
+    void aRetentionThatWouldDeleteRecordsHasToBeConfirmed(String change) {
+        Said said = cli.run("", "topics", "configure", topic, change);
+
+        assertThat(said)
+                .isEqualTo(new Said(
+                        2,
+                        "",
+                        "sluice: this will let the retention delete up to 6 records of " + topic
+                                + "; add --yes to confirm\n"));
+        assertThat(cli.out("topics", "describe", topic)).contains("retention.ms = -1");
+        assertThat(cli.out("topics", "configure", topic, change, "--yes")).doesNotContain("retention.ms = -1");
+    }
+
+    @Test
+    void aRetentionIsConfirmedOnlyWhenItBeginsToDelete() {
+        cli.out(
+                "topics",
+                "configure",
+                topic,
+                "retention.ms=" + Duration.ofDays(36_500).toMillis());
+        cli.out("topics", "configure", topic, "cleanup.policy=compact", "retention.ms=7");
+
+        Said said = cli.run("", "topics", "configure", topic, "--default", "cleanup.policy");
+
+        assertThat(said.err()).contains("delete up to 6 records");
     }
 
     @Test
