@@ -62,6 +62,17 @@ abstract class SourceCheckCases {
     }
 
     @Test
+    void theTopicOfATableThatRestCopiesDoesNotExpire() {
+        database("kept", "CREATE TABLE still (id int PRIMARY KEY); INSERT INTO still VALUES (1)");
+
+        sluice.node.create(name, settings("table.include.list", "public.still"));
+
+        awaitChanges("still", "r1");
+        assertThat(sluice.run("topics", "describe", name + ".public.still").lines())
+                .contains("  retention.ms = -1");
+    }
+
+    @Test
     void neitherHiddenRowsNorAHiddenCatalogPass() {
         database("hidden", """
                 CREATE ROLE narrow LOGIN REPLICATION PASSWORD '%s';

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.worker.secret;
 
+import io.sluice.connect.worker.check.SourceTopics;
 import io.sluice.connect.worker.truncate.CompactedTopics;
 import java.time.InstantSource;
 import java.util.Map;
@@ -36,7 +37,9 @@ final class SecretTransformer extends WorkerConfigTransformer {
         };
         return settings == null
                 ? null
-                : compacted.adjust(connector, resolve(connector, settings, remember, SecretTransformer::fail));
+                : compacted.adjust(
+                        connector,
+                        SourceTopics.withDefaults(resolve(connector, settings, remember, SecretTransformer::fail)));
     }
 
     /**
@@ -45,7 +48,9 @@ final class SecretTransformer extends WorkerConfigTransformer {
      */
     @Override
     public Map<String, String> transform(Map<String, String> settings) {
-        return settings == null ? null : resolve(null, settings, secret -> {}, failure -> {});
+        return settings == null
+                ? null
+                : SourceTopics.withDefaults(resolve(null, settings, secret -> {}, failure -> {}));
     }
 
     Map<String, String> forValidation(Map<String, String> settings) {
