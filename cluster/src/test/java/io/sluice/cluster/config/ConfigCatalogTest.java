@@ -49,7 +49,7 @@ class ConfigCatalogTest {
     void theTopicKeysOfKafkaAreAllThere() {
         long told =
                 ConfigCatalog.TOPIC.all().stream().filter(key -> !key.hidden()).count();
-        assertThat(told).as("Kafka 4.3 answers this many").isEqualTo(33);
+        assertThat(told).as("Kafka 4.3.2 answers this many").isEqualTo(34);
         assertThat(ConfigCatalog.GROUP.all())
                 .as("17 of Kafka 4.3, two for dead letters, and two for the backoff")
                 .hasSize(21);

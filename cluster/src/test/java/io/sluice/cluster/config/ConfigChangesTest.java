@@ -223,6 +223,6 @@ class ConfigChangesTest {
         ConfigChanges.Outcome outcome = changes.topic(Map.of("retention.ms", "5"), true, all);
 
         assertThat(outcome.message()).isNull();
-        assertThat(outcome.configs()).hasSize(33).containsEntry("retention.ms", "5");
+        assertThat(outcome.configs()).hasSize(34).containsEntry("retention.ms", "5");
     }
 }

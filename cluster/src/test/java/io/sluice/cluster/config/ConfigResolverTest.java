@@ -50,7 +50,7 @@ class ConfigResolverTest {
         ConfigResolver resolver = new ConfigResolver(BrokerSettings.defaults());
 
         assertThat(resolver.topic(FakeImage.EMPTY, Map.of(), 3))
-                .hasSize(33)
+                .hasSize(34)
                 .allSatisfy(config ->
                         assertThat(config.value()).as(config.key().name()).isNotNull())
                 .allSatisfy(config -> assertThat(config.source()).isEqualTo(ConfigSource.DEFAULT));

@@ -532,7 +532,7 @@ class AdminIT {
         create(topic("read-modify-write", 1));
         Collection<ConfigEntry> entries = new ArrayList<>(
                 config(ConfigResource.Type.TOPIC, "read-modify-write").entries());
-        assertThat(entries).hasSize(33);
+        assertThat(entries).hasSize(34);
         entries.removeIf(entry -> entry.name().equals("retention.ms"));
         entries.add(new ConfigEntry("retention.ms", "12345"));
         List<AlterConfigOp> ops = entries.stream()

@@ -102,7 +102,7 @@ class TopicsTest {
         assertThat(result.numPartitions()).isEqualTo(version >= 5 ? 3 : -1);
         assertThat(result.replicationFactor()).isEqualTo((short) (version >= 5 ? 1 : -1));
         if (version >= 5) {
-            assertThat(result.configs()).hasSize(33);
+            assertThat(result.configs()).hasSize(34);
             assertThat(config(result, "retention.ms").configSource()).isEqualTo(ConfigSource.TOPIC.code());
             assertThat(config(result, "retention.bytes").configSource()).isEqualTo(ConfigSource.DEFAULT.code());
             assertThat(config(result, "retention.bytes").value()).isEqualTo("-1");
