@@ -62,14 +62,25 @@ abstract class SourceCheckCases {
     }
 
     @Test
-    void theTopicOfATableThatRestCopiesDoesNotExpire() {
-        database("kept", "CREATE TABLE still (id int PRIMARY KEY); INSERT INTO still VALUES (1)");
+    void theTopicsOfCopiedTablesDoNotExpireUnlessTheyHaveARetention() {
+        // Given a topic with a retention, one that a reader has created, and one that is missing
+        database("kept", """
+                CREATE TABLE chosen (id int PRIMARY KEY); INSERT INTO chosen VALUES (1);
+                CREATE TABLE early (id int PRIMARY KEY); INSERT INTO early VALUES (1);
+                CREATE TABLE missing (id int PRIMARY KEY); INSERT INTO missing VALUES (1);""");
+        sluice.run("topics", "create", "kept.public.chosen", "-c", "retention.ms=86400000");
+        sluice.createTopics("kept.public.early");
 
-        sluice.node.create(name, settings("table.include.list", "public.still"));
+        sluice.node.create(name, settings("table.include.list", "public.(chosen|early|missing)"));
 
-        awaitChanges("still", "r1");
-        assertThat(sluice.run("topics", "describe", name + ".public.still").lines())
-                .contains("  retention.ms = -1");
+        for (String table : List.of("early", "missing")) {
+            sluice.awaiting()
+                    .until(() -> sluice.run("topics", "describe", "kept.public." + table)
+                            .lines()
+                            .contains("  retention.ms = -1"));
+        }
+        assertThat(sluice.run("topics", "describe", "kept.public.chosen").lines())
+                .contains("  retention.ms = 86400000");
     }
 
     @Test

@@ -2,6 +2,7 @@
 package io.sluice.connect.worker;
 
 import io.sluice.connect.worker.check.SourceHost;
+import io.sluice.connect.worker.check.SourceTopics;
 import io.sluice.connect.worker.check.Sources;
 import io.sluice.connect.worker.offset.OffsetsTopicGuard;
 import io.sluice.connect.worker.secret.RedactedDeadLetters;
@@ -73,7 +74,8 @@ final class NodeWorker {
         var truncates = new TruncateFilter(
                 new CleanupPolicies(settings)::isCompacted,
                 new CompactedTopics(herder.connectMetrics().metrics()));
-        ((PluginScan.Scanned) plugins).taskFactory = (type, tasks) -> sources.newTask(type, tasks, truncates);
+        var topics = new SourceTopics(settings);
+        ((PluginScan.Scanned) plugins).taskFactory = (type, tasks) -> sources.newTask(type, tasks, truncates, topics);
         new Connect<>(herder, server).start();
         sources.startMonitor();
 

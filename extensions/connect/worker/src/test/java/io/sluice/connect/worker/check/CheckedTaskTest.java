@@ -28,6 +28,7 @@ class CheckedTaskTest {
                 new SourceMonitor(null, null),
                 new UnsentRecords(),
                 new TruncateFilter(null, null),
+                new SourceTopics(Map.of()),
                 false);
 
         // When
