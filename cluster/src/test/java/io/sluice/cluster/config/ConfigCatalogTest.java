@@ -57,6 +57,6 @@ class ConfigCatalogTest {
                         .filter(key -> !key.name().startsWith("sluice.")
                                 && !key.hidden()
                                 && !key.name().equals("log.flush")))
-                .hasSize(340);
+                .hasSize(341);
     }
 }
