@@ -36,7 +36,9 @@ class PostgresSinkIT extends WholeTableCases {
         postgres = new Postgres(database);
         sql("postgres", "CREATE DATABASE shop; CREATE DATABASE copy;");
         sql("postgres", "ALTER USER postgres PASSWORD '" + OwnConnectors.PASSWORD + "'");
-        sluice = new OwnConnectors(data, Map.of("sluice.connect.slot.warn.bytes", "50000000"), "jdbc postgres");
+        // The empty value leaves the retention unset, as users have it.
+        sluice = new OwnConnectors(
+                data, Map.of("sluice.connect.slot.warn.bytes", "50000000", "log.retention.hours", ""), "jdbc postgres");
         other = new OwnConnectors(otherData, "jdbc file");
         startSink("postgres-types.sql");
     }
