@@ -3,13 +3,16 @@ package io.sluice.actors;
 
 /** The dispatchers of the broker, as the configuration names them. */
 public final class DispatcherNames {
-    /** Partitions: they write to the page cache, and now and then wait for the disk (recovery, {@code flush.messages}). */
+    /** Partitions: they write to the page cache. */
     public static final String PARTITION = "sluice.partition-dispatcher";
 
     /** The mailbox of partitions on that dispatcher. */
     public static final String PARTITION_MAILBOX = "sluice.partition-mailbox";
 
-    /** Whatever waits for the disk: the replica-state journal, compaction, removal of folders. */
+    /** Work for which a partition lends its log, such as a truncation. A long recovery does not hold it up. */
+    public static final String PARTITION_DISK = "sluice.partition-disk-dispatcher";
+
+    /** Whatever else waits for the disk: the replica-state journal, compaction, removal of folders. */
     public static final String BACKGROUND = "sluice.background-dispatcher";
 
     /** Reads and decodes for subscriptions. */

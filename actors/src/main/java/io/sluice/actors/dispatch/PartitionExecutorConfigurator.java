@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The executor of the partitions' dispatcher: a fork-join pool (section {@code fork-join-executor}, as Akka has it), but a mailbox
- * that gets work from a {@link PartitionCaller} that lends itself runs there, and one with {@link DiskWork} on a {@link DiskThread}.
+ * that gets work from a {@link PartitionCaller} that lends itself runs there.
  */
 public final class PartitionExecutorConfigurator extends ExecutorServiceConfigurator {
     private final ForkJoinExecutorConfigurator pool;
@@ -33,7 +33,6 @@ public final class PartitionExecutorConfigurator extends ExecutorServiceConfigur
 
     private static final class CallerOrPool extends AbstractExecutorService {
         private final ExecutorService pool;
-        private final ExecutorService disk = DiskThread.newPool();
 
         CallerOrPool(ExecutorService pool) {
             this.pool = pool;
@@ -41,10 +40,6 @@ public final class PartitionExecutorConfigurator extends ExecutorServiceConfigur
 
         @Override
         public void execute(Runnable mailbox) {
-            if (PartitionMailbox.beginsWithDiskWork(mailbox)) {
-                disk.execute(() -> runLent(mailbox));
-                return;
-            }
             boolean taken = Thread.currentThread() instanceof PartitionCaller caller
                     && caller.lends()
                     && caller.runHere(() -> runLent(mailbox));
@@ -66,13 +61,11 @@ public final class PartitionExecutorConfigurator extends ExecutorServiceConfigur
 
         @Override
         public void shutdown() {
-            disk.shutdown();
             pool.shutdown();
         }
 
         @Override
         public List<Runnable> shutdownNow() {
-            disk.shutdown();
             return pool.shutdownNow();
         }
 
@@ -83,12 +76,12 @@ public final class PartitionExecutorConfigurator extends ExecutorServiceConfigur
 
         @Override
         public boolean isTerminated() {
-            return disk.isTerminated() && pool.isTerminated();
+            return pool.isTerminated();
         }
 
         @Override
         public boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
-            return disk.awaitTermination(timeout, unit) && pool.awaitTermination(timeout, unit);
+            return pool.awaitTermination(timeout, unit);
         }
     }
 }

@@ -65,11 +65,10 @@ final class Compactions {
     }
 
     private void failed(Throwable failure) {
-        actor.getLog()
-                .warn(
-                        "compaction of {} failed and will be retried later: {}",
-                        actor.getSelf().path().name(),
-                        Phase.describe(failure));
+        Partition.LOG.warn(
+                "compaction of {} failed and will be retried later: {}",
+                actor.getSelf().path().name(),
+                Phase.describe(failure));
         if (failure instanceof LogCorruptException corrupt && corrupt.offset() >= 0) {
             actor.getSelf().tell(new PartitionCommand.Suspect(corrupt.offset()));
         }

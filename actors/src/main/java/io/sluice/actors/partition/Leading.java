@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogConfig;
@@ -37,7 +36,6 @@ final class Leading implements Term {
     private final TransactionGate transactions;
     private final ValidationGate validation;
     private final Readers readers;
-    private final ServiceKeeper service;
     private final StandingQuestions questions = new StandingQuestions();
 
     /** Null while nothing is held back. */
@@ -67,7 +65,6 @@ final class Leading implements Term {
         appends = new Appends(store, replication, handle, node.disk(), node.meters(), jump, handle.leaderEpoch());
         transactions = new TransactionGate(node, store, handle, appends);
         readers = new Readers(handle, node);
-        service = new ServiceKeeper(actor, node.services(), handle);
         validation = new ValidationGate(node, store, handle, this::onAppend);
         configure(upkeep.config());
     }
@@ -76,7 +73,11 @@ final class Leading implements Term {
         serves = true;
         node.meters().leading.incrementAndGet();
         node.observer().leads(handle);
-        service.start();
+    }
+
+    @Override
+    public boolean servesAsLeader() {
+        return serves;
     }
 
     @Override
@@ -117,8 +118,6 @@ final class Leading implements Term {
             }
         } else if (message == PartitionEvent.ConfirmEpoch.INSTANCE) {
             replication.confirmEpoch();
-        } else if (message == PartitionEvent.RestartService.INSTANCE) {
-            service.restart();
         } else if (message instanceof PartitionCommand.Pin pin) {
             onPin(pin);
         } else if (message == PartitionEvent.Resume.INSTANCE) {
@@ -126,11 +125,6 @@ final class Leading implements Term {
         } else {
             readers.onMessage(message);
         }
-    }
-
-    /** The service at this leader is gone. */
-    void terminated(ActorRef<Void> child) {
-        service.terminated(child);
     }
 
     private void onAppend(PartitionCommand.Append append) throws IOException {
@@ -222,15 +216,14 @@ final class Leading implements Term {
             transactions.discarded();
             if (!wasFull) {
                 appends.diskIsFull();
-                actor.getLog()
-                        .error(
-                                "{}: the disk is full; producers get a retriable error until there is free space",
-                                spec.partition());
+                Partition.LOG.error(
+                        "{}: the disk is full; producers get a retriable error until there is free space",
+                        spec.partition());
             }
             return;
         }
         if (wasFull) {
-            actor.getLog().info("{}: the disk has free space again; accepting records", spec.partition());
+            Partition.LOG.info("{}: the disk has free space again; accepting records", spec.partition());
         }
         transactions.written();
         upkeep.written();
@@ -305,7 +298,7 @@ final class Leading implements Term {
             replication.startMoved();
             reply.onDeleted(ErrorCode.NONE, logStart);
         } catch (DiskFullException full) {
-            actor.getLog().error("{}: can't delete records: the disk and its reserve are full", spec.partition());
+            Partition.LOG.error("{}: can't delete records: the disk and its reserve are full", spec.partition());
             logChanged();
             reply.onDeleted(ErrorCode.KAFKA_STORAGE_ERROR, -1);
         } catch (OffsetOutOfRangeException beyond) {
@@ -323,7 +316,6 @@ final class Leading implements Term {
             serves = false;
             node.meters().leading.decrementAndGet();
             node.observer().resigned(handle);
-            service.stop();
         }
         appends.refuseAll(failure);
         transactions.end();

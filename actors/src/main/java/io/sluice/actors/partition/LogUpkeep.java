@@ -75,10 +75,8 @@ final class LogUpkeep {
             }
             actor.getSelf().tell(new PartitionCommand.Suspect(corrupt.offset()));
         } catch (DiskFullException full) {
-            actor.getLog()
-                    .warn(
-                            "{}: the disk is full; log maintenance is postponed until there is free space",
-                            spec.partition());
+            Partition.LOG.warn(
+                    "{}: the disk is full; log maintenance is postponed until there is free space", spec.partition());
         }
     }
 }

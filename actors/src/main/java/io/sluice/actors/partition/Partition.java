@@ -3,6 +3,8 @@ package io.sluice.actors.partition;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The actor of one replica of a partition, sole owner of its log. It runs on every broker that has a replica. Its life:
@@ -15,6 +17,8 @@ import akka.actor.typed.javadsl.Behaviors;
  *       v                      v
  *       +------> Failed <------+     stays, refuses, until Stop, or until Delete leads to Resigning
  *
+ *   for work that may wait for a force:   Replicating <-> AwaitingDisk
+ *
  *   within Replicating, as {@link io.sluice.actors.replication.ReplicaCore} says:   idle <-> Following,   idle <-> Leading
  * </pre>
  *
@@ -22,13 +26,14 @@ import akka.actor.typed.javadsl.Behaviors;
  * failure, see {@link Appends}. Nor are damaged records, see {@link io.sluice.actors.repair.Repairs}.
  */
 public final class Partition {
+    /** The actor's own logger can't be used, because disk threads log for it too. */
+    static final Logger LOG = LoggerFactory.getLogger(Partition.class);
+
     private Partition() {}
 
     /** A replica that neither leads nor follows until it is told to. */
     public static Behavior<PartitionCommand> create(PartitionContext node, PartitionSpec spec) {
-        return Behaviors.setup(actor -> {
-            actor.setLoggerName(Partition.class);
-            return new Recovering(actor, node, spec);
-        });
+        return Behaviors.setup(
+                actor -> Behaviors.withStash(Integer.MAX_VALUE, stash -> new Recovering(actor, node, spec, stash)));
     }
 }

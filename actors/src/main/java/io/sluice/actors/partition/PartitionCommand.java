@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
-import io.sluice.actors.dispatch.DiskWork;
 import io.sluice.actors.dispatch.Weighed;
 import io.sluice.actors.repair.GiveUpResult;
 import io.sluice.actors.repair.RepairAnswer;

@@ -18,6 +18,7 @@ import java.util.function.Supplier;
  * @param enroller asks the coordinators of transactions
  * @param tier asked only for a tiered log, so that other nodes need not create it
  * @param background may wait for the disk
+ * @param diskWork the same, for work during which a partition takes no messages
  * @param compactions the same, and bounds how many run at one time
  */
 public record PartitionContext(
@@ -35,6 +36,7 @@ public record PartitionContext(
         MailboxBudget.Shared mailboxes,
         RepairCapacity repairs,
         Executor background,
+        Executor diskWork,
         Executor compactions,
         InstantSource clock) {
     public PartitionContext(
@@ -47,6 +49,7 @@ public record PartitionContext(
             Limits limits,
             PartitionMeters meters,
             Executor background,
+            Executor diskWork,
             Executor compactions,
             InstantSource clock) {
         this(
@@ -64,6 +67,7 @@ public record PartitionContext(
                 new MailboxBudget.Shared(limits.mailboxMaxBytes(), meters.mailboxRefusals),
                 RepairCapacity.of(background),
                 background,
+                diskWork,
                 compactions,
                 clock);
     }
@@ -85,6 +89,7 @@ public record PartitionContext(
                 mailboxes,
                 repairs,
                 background,
+                diskWork,
                 compactions,
                 clock);
     }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.partition;
 
-import io.sluice.actors.dispatch.DiskWork;
+import akka.actor.typed.ActorRef;
 import io.sluice.actors.dispatch.Weighed;
 import io.sluice.actors.replication.ReplicaState;
 import io.sluice.actors.tier.TierStep;
@@ -18,6 +18,14 @@ sealed interface PartitionEvent extends PartitionCommand {
 
     /** The log is closed or deleted; {@code failure} is null if that went well. */
     record Closed(Throwable failure) implements PartitionEvent {}
+
+    /** A disk thread gives the log back. Any number of appends may be stashed behind it. */
+    record DiskWorkDone(Throwable failure) implements PartitionEvent, Weighed {
+        @Override
+        public boolean isLarge() {
+            return true;
+        }
+    }
 
     /** The stored state no longer vouches for the log, unless there is a {@code failure}. */
     record LogForgotten(Throwable failure) implements PartitionEvent {}
@@ -102,6 +110,9 @@ sealed interface PartitionEvent extends PartitionCommand {
     enum ConfirmEpoch implements PartitionEvent {
         INSTANCE
     }
+
+    /** The leader's service has stopped by itself. */
+    record ServiceEnded(ActorRef<Void> service) implements PartitionEvent {}
 
     /** Start the leader's service again after it failed. */
     enum RestartService implements PartitionEvent {

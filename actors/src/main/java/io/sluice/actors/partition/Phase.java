@@ -20,6 +20,9 @@ abstract class Phase extends AbstractOnMessageBehavior<PartitionCommand> {
         this.spec = spec;
     }
 
+    /** The whole system stops without having stopped this actor first, so nobody is left to be answered. */
+    void abandon() {}
+
     /** Stops the actor. */
     final Behavior<PartitionCommand> stopped() {
         node.observer().stopped(spec.partition());
@@ -35,11 +38,15 @@ abstract class Phase extends AbstractOnMessageBehavior<PartitionCommand> {
     final Behavior<PartitionCommand> failed(
             PartitionStore store, ReadablePartition handle, String doing, Throwable cause) {
         String reason = doing + " failed: " + describe(cause);
-        actor.getLog().error("partition {} is offline until this node is restarted: {}", spec.partition(), reason);
-        actor.getLog().debug("{} went offline because of this error", spec.partition(), cause);
-        if (store != null) {
-            closeAfterFailure(store);
+        Partition.LOG.error("partition {} is offline until this node is restarted: {}", spec.partition(), reason);
+        Partition.LOG.debug("{} went offline because of this error", spec.partition(), cause);
+        if (store == null) {
+            return offline(handle, reason);
         }
+        return AwaitingDisk.begin(this, () -> closeAfterFailure(store), _ -> offline(handle, reason));
+    }
+
+    private Behavior<PartitionCommand> offline(ReadablePartition handle, String reason) {
         node.meters().offline.incrementAndGet();
         node.observer().failed(spec.partition(), reason);
         return new Failed(actor, node, spec, handle);
@@ -61,11 +68,10 @@ abstract class Phase extends AbstractOnMessageBehavior<PartitionCommand> {
         try {
             run.discard();
         } catch (RuntimeException failure) {
-            actor.getLog()
-                    .debug(
-                            "could not remove the files of an abandoned compaction of {}; the next start removes them",
-                            spec.partition(),
-                            failure);
+            Partition.LOG.debug(
+                    "could not remove the files of an abandoned compaction of {}; the next start removes them",
+                    spec.partition(),
+                    failure);
         }
     }
 
@@ -79,7 +85,7 @@ abstract class Phase extends AbstractOnMessageBehavior<PartitionCommand> {
         try {
             store.close();
         } catch (IOException | RuntimeException alsoFailed) {
-            actor.getLog().debug("could not close {} after a failure", spec.partition(), alsoFailed);
+            Partition.LOG.debug("could not close {} after a failure", spec.partition(), alsoFailed);
         }
     }
 }

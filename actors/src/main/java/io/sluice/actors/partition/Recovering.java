@@ -4,25 +4,29 @@ package io.sluice.actors.partition;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.StashBuffer;
 import io.sluice.log.LogConfig;
 import io.sluice.log.file.DiskFullException;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.concurrent.RejectedExecutionException;
 
 /** Opens the log: on a background thread, since after an unclean stop there may be much to read. */
 final class Recovering extends Phase {
     private static final Duration RETRY_WHEN_DISK_IS_FULL = Duration.ofSeconds(5);
 
-    private final Deque<PartitionCommand> later = new ArrayDeque<>();
+    private final StashBuffer<PartitionCommand> later;
     private LogConfig config;
     private boolean stop;
     private PartitionCommand.Delete delete;
 
-    Recovering(ActorContext<PartitionCommand> actor, PartitionContext node, PartitionSpec spec) {
+    Recovering(
+            ActorContext<PartitionCommand> actor,
+            PartitionContext node,
+            PartitionSpec spec,
+            StashBuffer<PartitionCommand> later) {
         super(actor, node, spec);
+        this.later = later;
         this.config = spec.config();
         open();
     }
@@ -47,7 +51,7 @@ final class Recovering extends Phase {
                 || message instanceof PartitionCommand.Withdraw
                 || message instanceof PartitionCommand.LeaderKnown
                 || message instanceof PartitionCommand.ChangeSet) {
-            later.add(message);
+            later.stash(message);
         } else {
             dismiss(message);
         }
@@ -77,33 +81,31 @@ final class Recovering extends Phase {
         if (stop || delete != null) {
             return end(opened.store());
         } else if (opened.store() != null) {
-            return replicating(opened.store());
+            PartitionStore store = opened.store();
+            return AwaitingDisk.begin(this, () -> store.configure(config), failure -> replicating(store, failure));
         } else if (opened.failure() instanceof DiskFullException full) {
-            actor.getLog()
-                    .warn(
-                            "partition {} can't be opened until there is free disk space: {}",
-                            spec.partition(),
-                            describe(full));
+            Partition.LOG.warn(
+                    "partition {} can't be opened until there is free disk space: {}",
+                    spec.partition(),
+                    describe(full));
             actor.scheduleOnce(RETRY_WHEN_DISK_IS_FULL, actor.getSelf(), PartitionEvent.Recover.INSTANCE);
             return this;
         }
-        later.forEach(Phase::dismiss);
         return failed(null, null, "opening the log in " + spec.folder(), opened.failure());
     }
 
-    private Behavior<PartitionCommand> replicating(PartitionStore store) {
+    private Behavior<PartitionCommand> replicating(PartitionStore store, Throwable notConfigured) {
+        if (notConfigured != null) {
+            return failed(store, null, "accessing its log", notConfigured);
+        }
         try {
-            store.configure(config);
-            Behavior<PartitionCommand> next = new Replicating(actor, node, spec.withConfig(config), store);
-            later.forEach(actor.getSelf()::tell);
-            return next;
+            return later.unstashAll(new Replicating(actor, node, spec.withConfig(config), store));
         } catch (IOException | RuntimeException | Error failure) {
             return failed(store, null, "accessing its log", failure);
         }
     }
 
     private Behavior<PartitionCommand> end(PartitionStore store) {
-        later.forEach(Phase::dismiss);
         if (store != null || delete != null) {
             return new Resigning(actor, node, spec, store, null, null, delete);
         }

@@ -4,7 +4,6 @@ package io.sluice.actors.partition;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.Signal;
-import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.ActorContext;
 import io.sluice.actors.repair.GiveUpResult;
 import io.sluice.actors.repair.Repairs;
@@ -37,6 +36,7 @@ final class Replicating extends Phase {
     private final Tiering tiering;
     private final Repairs repairs;
     private final ForceNotice forceNotice;
+    private final ServiceKeeper service;
     private Term term = new Idle(null);
     private ReadablePartition handle;
     private boolean caughtUp;
@@ -52,6 +52,7 @@ final class Replicating extends Phase {
         super(actor, node, spec);
         this.store = store;
         this.forceNotice = new ForceNotice(actor.getSelf());
+        this.service = new ServiceKeeper(actor, node.services());
         this.upkeep = new LogUpkeep(actor, node, spec, store);
         TierHost host = new TierHost(actor, node, spec.partition(), store);
         this.tiering = new Tiering(host, spec.partition(), store.isTiered());
@@ -65,16 +66,44 @@ final class Replicating extends Phase {
 
     @Override
     public Behavior<PartitionCommand> onMessage(PartitionCommand message) {
+        if (message instanceof DiskWork) {
+            return AwaitingDisk.begin(this, () -> dispatch(message), failure -> after(message, failure));
+        }
         try {
-            return dispatch(message);
+            dispatch(message);
         } catch (IOException | RuntimeException | Error failure) {
-            endTerm(failure);
-            repairs.end();
-            return failed(store, handle, "accessing its log", failure);
+            return fail(failure);
+        }
+        return after(message, null);
+    }
+
+    /** Does what only the actor itself can do about a message: it changes the phase, and its child. */
+    private Behavior<PartitionCommand> after(PartitionCommand message, Throwable failure) {
+        if (failure != null) {
+            return fail(failure);
+        }
+        try {
+            if (message == PartitionCommand.Stop.INSTANCE) {
+                return close(null);
+            } else if (message instanceof PartitionCommand.Delete delete) {
+                return close(delete);
+            }
+            service.keepAt(term.servesAsLeader() ? handle : null);
+            return this;
+        } catch (RuntimeException | Error inActor) {
+            return fail(inActor);
         }
     }
 
-    private Behavior<PartitionCommand> dispatch(PartitionCommand message) throws IOException {
+    private Behavior<PartitionCommand> fail(Throwable failure) {
+        service.keepAt(null);
+        endTerm(failure);
+        ended = true;
+        repairs.end();
+        return failed(store, handle, "accessing its log", failure);
+    }
+
+    private void dispatch(PartitionCommand message) throws IOException {
         if (message == PartitionEvent.Flush.INSTANCE || message instanceof PartitionCommand.FetchAnswered) {
             forceNotice.writes();
         }
@@ -126,16 +155,17 @@ final class Replicating extends Phase {
             term.logChanged();
         } else if (message instanceof PartitionCommand.Repair repair) {
             onRepair(repair);
-        } else if (message == PartitionCommand.Stop.INSTANCE) {
-            return close(null);
-        } else if (message instanceof PartitionCommand.Delete delete) {
-            return close(delete);
+        } else if (message == PartitionCommand.Stop.INSTANCE || message instanceof PartitionCommand.Delete) {
+            term.settle();
+        } else if (message instanceof PartitionEvent.ServiceEnded(var child)) {
+            service.ended(child);
+        } else if (message == PartitionEvent.RestartService.INSTANCE) {
+            service.start();
         } else if (upkeep.onMessage(message)) {
             term.logChanged();
         } else if (!replication.onMessage(message)) {
             term.onMessage(message);
         }
-        return this;
     }
 
     private void onRepair(PartitionCommand.Repair message) throws IOException {
@@ -258,14 +288,8 @@ final class Replicating extends Phase {
 
     @Override
     public Behavior<PartitionCommand> onSignal(Signal signal) {
-        if (signal instanceof Terminated terminated && term instanceof Leading leading) {
-            leading.terminated(terminated.getRef().unsafeUpcast());
-        } else if (signal == PostStop.instance() && !ended) {
-            // The whole system stops without having stopped this actor first: the log is closed, nobody is left to be
-            // answered.
-            repairs.end();
-            endTerm(null);
-            closeAbruptly();
+        if (signal == PostStop.instance()) {
+            abandon();
         }
         return this;
     }
@@ -372,8 +396,8 @@ final class Replicating extends Phase {
 
     // The end
 
-    private Behavior<PartitionCommand> close(PartitionCommand.Delete delete) throws IOException {
-        term.settle();
+    private Behavior<PartitionCommand> close(PartitionCommand.Delete delete) {
+        service.keepAt(null);
         endTerm(null);
         ended = true;
         replication.end();
@@ -381,11 +405,17 @@ final class Replicating extends Phase {
         return new Resigning(actor, node, spec, store, replication, handle, delete);
     }
 
-    private void closeAbruptly() {
+    @Override
+    void abandon() {
+        if (ended) {
+            return;
+        }
+        repairs.end();
+        endTerm(null);
         try {
             store.close();
         } catch (IOException | RuntimeException | Error failure) {
-            actor.getLog().warn("could not close the log of {}: {}", spec.partition(), describe(failure));
+            Partition.LOG.warn("could not close the log of {}: {}", spec.partition(), describe(failure));
         }
         node.observer().stopped(spec.partition());
     }

@@ -307,11 +307,10 @@ final class Replication {
 
     private void onPersisted(PartitionEvent.StatePersisted persisted) throws IOException {
         if (persisted.failure() != null) {
-            actor.getLog()
-                    .warn(
-                            "could not write the replica state of {}, retrying: {}",
-                            spec.partition(),
-                            Phase.describe(persisted.failure()));
+            Partition.LOG.warn(
+                    "could not write the replica state of {}, retrying: {}",
+                    spec.partition(),
+                    Phase.describe(persisted.failure()));
             retryLater();
         } else {
             perform(core.persisted(persisted.state()));
@@ -369,13 +368,12 @@ final class Replication {
             return;
         }
         fetchesSnapshot = true;
-        actor.getLog()
-                .info(
-                        "{}: fetching a snapshot from broker {}: its log starts at offset {}, the log here ends at {}",
-                        spec.partition(),
-                        broker,
-                        logStart,
-                        store.view().logEndOffset());
+        Partition.LOG.info(
+                "{}: fetching a snapshot from broker {}: its log starts at offset {}, the log here ends at {}",
+                spec.partition(),
+                broker,
+                logStart,
+                store.view().logEndOffset());
         ActorRef<PartitionCommand> self = actor.getSelf();
         spec.snapshots().fetch(broker, logStart, failure -> self.tell(new PartitionEvent.SnapshotFetched(failure)));
     }
@@ -395,7 +393,7 @@ final class Replication {
         if (failure == null) {
             perform(core.retry());
         } else {
-            actor.getLog().warn("{}: could not fetch a snapshot, retrying: {}", spec.partition(), failure);
+            Partition.LOG.warn("{}: could not fetch a snapshot, retrying: {}", spec.partition(), failure);
             retryLater();
         }
     }
@@ -468,23 +466,22 @@ final class Replication {
         try {
             owner.lead(epoch);
         } catch (DiskFullException full) {
-            actor.getLog()
-                    .warn("{}: this node can't become its leader until there is free disk space", spec.partition());
+            Partition.LOG.warn(
+                    "{}: this node can't become its leader until there is free disk space", spec.partition());
             stepsDown = true;
         }
     }
 
     private void tell(ReplicaEffect effect) {
         if (effect instanceof ReplicaEffect.UncleanElection unclean) {
-            jump.report(unclean.source(), unclean.logEnd(), actor.getLog());
+            jump.report(unclean.source(), unclean.logEnd(), Partition.LOG);
         } else if (effect instanceof ReplicaEffect.Bootstrap) {
-            jump.report(node.brokerId(), store.view().logEndOffset(), actor.getLog());
+            jump.report(node.brokerId(), store.view().logEndOffset(), Partition.LOG);
         } else if (effect instanceof ReplicaEffect.Admitted admitted) {
-            actor.getLog()
-                    .info(
-                            "{}: this replica has caught up and counts towards the majority again, epoch {}",
-                            spec.partition(),
-                            admitted.epoch());
+            Partition.LOG.info(
+                    "{}: this replica has caught up and counts towards the majority again, epoch {}",
+                    spec.partition(),
+                    admitted.epoch());
         } else if (effect instanceof ReplicaEffect.ConfirmSet confirm) {
             jump.confirm(confirm);
         } else if (effect instanceof ReplicaEffect.SetInForce set) {
@@ -494,7 +491,7 @@ final class Replication {
             acknowledging = followers.nodes();
             tellInSync();
         } else {
-            actor.getLog().debug("{}: {}", spec.partition(), effect);
+            Partition.LOG.debug("{}: {}", spec.partition(), effect);
         }
     }
 
@@ -537,13 +534,12 @@ final class Replication {
             return true;
         }
         if (result instanceof AppendResult.Rejected rejected) {
-            actor.getLog()
-                    .warn(
-                            "{}: refused records from broker {} ({} {}), fetching them again",
-                            spec.partition(),
-                            answered.from(),
-                            rejected.error(),
-                            rejected.message());
+            Partition.LOG.warn(
+                    "{}: refused records from broker {} ({} {}), fetching them again",
+                    spec.partition(),
+                    answered.from(),
+                    rejected.error(),
+                    rejected.message());
             node.link().reportBadBatch(answered.from(), key, store.view().logEndOffset());
             retryLater();
             return false;
@@ -553,8 +549,8 @@ final class Replication {
             jump.written();
             return true;
         } catch (DiskFullException full) {
-            actor.getLog()
-                    .warn("{}: the disk is full; replication is paused until there is free space", spec.partition());
+            Partition.LOG.warn(
+                    "{}: the disk is full; replication is paused until there is free space", spec.partition());
             waitsForRoom = true;
             waitForRoom();
             return false;

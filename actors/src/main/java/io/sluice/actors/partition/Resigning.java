@@ -80,11 +80,10 @@ final class Resigning extends Phase {
     private void onForgotten(Throwable failure) {
         forgetFailed = failure != null;
         if (forgetFailed) {
-            actor.getLog()
-                    .warn(
-                            "keeping the folder {}, because the removal of its replica could not be stored: {}",
-                            spec.folder(),
-                            describe(failure));
+            Partition.LOG.warn(
+                    "keeping the folder {}, because the removal of its replica could not be stored: {}",
+                    spec.folder(),
+                    describe(failure));
         }
         endInBackground(!forgetFailed);
     }
@@ -120,12 +119,11 @@ final class Resigning extends Phase {
 
     private Behavior<PartitionCommand> onClosed(PartitionEvent.Closed closed) {
         if (closed.failure() != null) {
-            actor.getLog()
-                    .warn(
-                            "could not {} the log of {}: {}",
-                            deleted ? "delete" : "close",
-                            spec.partition(),
-                            describe(closed.failure()));
+            Partition.LOG.warn(
+                    "could not {} the log of {}: {}",
+                    deleted ? "delete" : "close",
+                    spec.partition(),
+                    describe(closed.failure()));
         }
         if (delete == null && closed.failure() == null && replication != null) {
             replication.remember();

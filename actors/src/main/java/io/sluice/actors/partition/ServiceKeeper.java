@@ -13,41 +13,49 @@ final class ServiceKeeper {
 
     private final ActorContext<PartitionCommand> actor;
     private final LeaderService services;
-    private final PartitionHandle handle;
+    private PartitionHandle leader;
     private ActorRef<Void> child;
     private int starts;
 
-    ServiceKeeper(ActorContext<PartitionCommand> actor, LeaderService services, PartitionHandle handle) {
+    ServiceKeeper(ActorContext<PartitionCommand> actor, LeaderService services) {
         this.actor = actor;
         this.services = services;
-        this.handle = handle;
     }
 
-    void start() {
-        Optional<Behavior<Void>> service = services.at(handle);
-        if (service.isPresent()) {
-            // The child of an earlier epoch may not have ended yet.
-            child = actor.spawn(service.get(), "service-" + handle.leaderEpoch() + "-" + starts++);
-            actor.watch(child);
-        }
-    }
-
-    /** A child is gone. */
-    void terminated(ActorRef<Void> ref) {
-        if (ref.equals(child)) {
-            child = null;
-            actor.getLog().error("the service of {} has failed; restarting it", handle.partition());
-            actor.scheduleOnce(PAUSE, actor.getSelf(), PartitionEvent.RestartService.INSTANCE);
-        }
-    }
-
-    void restart() {
-        if (child == null) {
+    /**
+     * Only the actor may call this, because a disk thread can't spawn or stop its children.
+     *
+     * @param serving the leader that serves now, or null
+     */
+    void keepAt(PartitionHandle serving) {
+        if (serving != leader) {
+            stop();
+            leader = serving;
             start();
         }
     }
 
-    void stop() {
+    void start() {
+        if (leader == null || child != null) {
+            return;
+        }
+        Optional<Behavior<Void>> service = services.at(leader);
+        if (service.isPresent()) {
+            // The child of an earlier epoch may not have ended yet.
+            child = actor.spawn(service.get(), "service-" + leader.leaderEpoch() + "-" + starts++);
+            actor.watchWith(child, new PartitionEvent.ServiceEnded(child));
+        }
+    }
+
+    void ended(ActorRef<Void> service) {
+        if (service.equals(child)) {
+            child = null;
+            Partition.LOG.error("the service of {} has failed; restarting it", leader.partition());
+            actor.scheduleOnce(PAUSE, actor.getSelf(), PartitionEvent.RestartService.INSTANCE);
+        }
+    }
+
+    private void stop() {
         if (child != null) {
             actor.unwatch(child);
             actor.stop(child);

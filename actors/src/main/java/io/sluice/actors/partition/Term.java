@@ -9,6 +9,11 @@ interface Term {
     /** Whatever users and the term itself send; what is not for it is refused. */
     void onMessage(PartitionCommand message) throws IOException;
 
+    /** Whether this replica leads, and has told the node so. */
+    default boolean servesAsLeader() {
+        return false;
+    }
+
     /** Offsets below are committed. */
     void highWatermark(long offset) throws IOException;
 

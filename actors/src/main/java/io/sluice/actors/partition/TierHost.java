@@ -65,6 +65,6 @@ final class TierHost implements Tiering.Host {
 
     @Override
     public Logger logger() {
-        return actor.getLog();
+        return Partition.LOG;
     }
 }

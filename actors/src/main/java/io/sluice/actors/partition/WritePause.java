@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Holds back, in their order, the messages that make a leader's log grow, while a backup takes its cut, or until a
- * disk thread runs the partition. An append keeps its share of the {@link MailboxBudget}.
+ * disk thread has the log. An append keeps its share of the {@link MailboxBudget}.
  * Reads, replication and commits go on.
  *
  * <p>This class is not thread-safe: its partition's actor owns it.

@@ -45,7 +45,9 @@ final class MemoryStore implements PartitionStore {
     volatile int maintained;
     volatile long pinnedEnd = -1;
     volatile Thread preparedBy;
+    volatile Thread deletedBy;
     volatile CompactionRun compaction;
+    volatile CountDownLatch deleting = new CountDownLatch(0);
     volatile CountDownLatch closing = new CountDownLatch(0);
 
     private volatile long forcedEnd;
@@ -172,6 +174,8 @@ final class MemoryStore implements PartitionStore {
 
     @Override
     public long deleteRecordsBefore(long offset) throws IOException {
+        deletedBy = Thread.currentThread();
+        PartitionRig.awaitLatch(deleting);
         mayFail("deleteRecordsBefore");
         if (offset > highWatermark) {
             throw new OffsetOutOfRangeException("beyond the high watermark");

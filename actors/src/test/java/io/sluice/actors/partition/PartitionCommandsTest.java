@@ -45,8 +45,11 @@ class PartitionCommandsTest {
     private static final AtomicInteger ANSWERS = new AtomicInteger();
 
     /** The answers to tasks that the phase itself began: they can't come from elsewhere. */
-    private static final Set<Class<?>> OWN_ANSWERS =
-            Set.of(PartitionEvent.Opened.class, PartitionEvent.Closed.class, PartitionEvent.LogForgotten.class);
+    private static final Set<Class<?>> OWN_ANSWERS = Set.of(
+            PartitionEvent.Opened.class,
+            PartitionEvent.Closed.class,
+            PartitionEvent.LogForgotten.class,
+            PartitionEvent.DiskWorkDone.class);
 
     /** Reach a partition only through its handle, which it publishes when it leads. */
     private static final Set<Class<?>> THROUGH_HANDLE = Set.of(
@@ -180,6 +183,10 @@ class PartitionCommandsTest {
         all.put(PartitionEvent.Recover.class, () -> PartitionEvent.Recover.INSTANCE);
         all.put(PartitionEvent.Opened.class, () -> new PartitionEvent.Opened(null, null));
         all.put(PartitionEvent.Closed.class, () -> new PartitionEvent.Closed(null));
+        all.put(PartitionEvent.DiskWorkDone.class, () -> new PartitionEvent.DiskWorkDone(null));
+        all.put(
+                PartitionEvent.ServiceEnded.class,
+                () -> new PartitionEvent.ServiceEnded(rig.kit.system().ignoreRef()));
         all.put(PartitionEvent.LogForgotten.class, () -> new PartitionEvent.LogForgotten(null));
         all.put(PartitionEvent.StatePersisted.class, () -> new PartitionEvent.StatePersisted(ReplicaState.BLANK, null));
         all.put(PartitionEvent.SnapshotFetched.class, () -> new PartitionEvent.SnapshotFetched(null));

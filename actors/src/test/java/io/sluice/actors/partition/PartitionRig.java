@@ -48,6 +48,7 @@ final class PartitionRig implements PartitionObserver, AutoCloseable {
     final BlockingQueue<String> failures = new LinkedBlockingQueue<>();
     final BlockingQueue<TopicPartition> stopped = new LinkedBlockingQueue<>();
     final ExecutorService background = Executors.newFixedThreadPool(2);
+    final ExecutorService diskWork = Executors.newFixedThreadPool(2);
     final BlockingQueue<ReplicaState> notStored = new LinkedBlockingQueue<>();
     final BlockingQueue<Path> notOpened = new LinkedBlockingQueue<>();
     volatile IOException storeFailure;
@@ -97,6 +98,7 @@ final class PartitionRig implements PartitionObserver, AutoCloseable {
                         limits,
                         meters,
                         background,
+                        diskWork,
                         background,
                         clock)
                 .with(enroller, DiskRoom.UNGUARDED, () -> {
@@ -204,6 +206,7 @@ final class PartitionRig implements PartitionObserver, AutoCloseable {
     public void close() {
         kit.shutdownTestKit();
         background.shutdownNow();
+        diskWork.shutdownNow();
     }
 
     static void awaitLatch(CountDownLatch latch) {

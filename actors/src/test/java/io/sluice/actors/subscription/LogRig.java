@@ -162,6 +162,7 @@ final class LogRig implements PartitionObserver, PartitionDirectory, AutoCloseab
                 partitionMeters,
                 background,
                 background,
+                background,
                 InstantSource.system());
         ActorRef<PartitionCommand> actor = kit.spawn(Partition.create(
                 node,

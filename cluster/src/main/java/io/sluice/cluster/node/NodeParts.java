@@ -292,6 +292,7 @@ final class NodeParts {
                         limits,
                         meters,
                         background,
+                        system.dispatchers().lookup(DispatcherSelector.fromConfig(DispatcherNames.PARTITION_DISK)),
                         new BoundedExecutor(background, limits.cleanerThreads()),
                         options.clock())
                 .with(transactions.enroller, new ClusterDisks(disk, peers), tier::get);

@@ -35,7 +35,6 @@ class LibraryInternalsIT {
             Http2Connections Http2Ext
             Http2Connections TelemetrySpi
             MergedSources InternalFixedKeyRecordFactory
-            PartitionMailbox Mailbox
             PartitionedScan InternalFixedKeyRecordFactory
             ResponseEntries setAccessible
             SocketHandshake UpgradeToOtherProtocolResponseHeader

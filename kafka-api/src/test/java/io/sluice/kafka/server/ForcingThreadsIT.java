@@ -33,7 +33,7 @@ class ForcingThreadsIT {
     private static final String TOPIC = "orders";
 
     @Test
-    void noNetworkThreadAndNoThreadOfThePartitionsForces(@TempDir Path folder) throws Exception {
+    void noActorAndNoNetworkThreadForces(@TempDir Path folder) throws Exception {
         Path events = folder.resolve("forces.jfr");
         try (Cluster cluster = Cluster.start(folder, 3, id -> Map.of());
                 Recording recording = new Recording()) {
@@ -56,9 +56,10 @@ class ForcingThreadsIT {
 
         // Then
         List<RecordedEvent> forces = RecordingFile.readAllEvents(events);
-        assertThat(forces).anyMatch(force -> thread(force).startsWith("sluice-partition-disk-"));
+        assertThat(forces).anyMatch(force -> thread(force).contains("partition-disk-dispatcher"));
         assertThat(forces.stream()
-                        .filter(force -> thread(force).matches(".*(-io-|partition-dispatcher|default-dispatcher).*"))
+                        .filter(force -> thread(force).matches(".*(-io-|partition-dispatcher|default-dispatcher).*")
+                                || isInAnActor(force))
                         .map(ForcingThreadsIT::describe)
                         .distinct())
                 .isEmpty();
@@ -110,6 +111,11 @@ class ForcingThreadsIT {
                     .value()
                     .equals("os"));
         }
+    }
+
+    private static boolean isInAnActor(RecordedEvent force) {
+        return force.getStackTrace().getFrames().stream()
+                .anyMatch(frame -> frame.getMethod().getType().getName().startsWith("akka.actor."));
     }
 
     private static String thread(RecordedEvent force) {
