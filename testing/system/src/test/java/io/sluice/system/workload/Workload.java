@@ -9,6 +9,7 @@ import io.sluice.system.checker.HistoryChecker;
 import io.sluice.system.checker.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -281,13 +282,25 @@ public final class Workload implements AutoCloseable {
                 .atMost(within)
                 .failFast(this::assertNoErrors)
                 .untilAsserted(() -> before.forEach((name, count) -> assertThat(recorder.commits(name))
-                        .as(() -> "commits of " + name + "; " + recentTrouble())
+                        .as(() -> "commits of " + name + "; " + recentTrouble(name) + stacksOf(name))
                         .isGreaterThan(count)));
     }
 
-    private String recentTrouble() {
+    /** Of the client's own thread, and of those of its Kafka clients. */
+    private static String stacksOf(String name) {
+        return Thread.getAllStackTraces().entrySet().stream()
+                .filter(thread -> thread.getKey().getName().contains(name))
+                .map(thread -> Arrays.stream(thread.getValue())
+                        .map(StackTraceElement::toString)
+                        .collect(Collectors.joining(
+                                "\n    ", "\n" + thread.getKey().getName() + "\n    ", "")))
+                .collect(Collectors.joining());
+    }
+
+    private String recentTrouble(String name) {
         List<String> trouble = recorder.history().events().stream()
-                .filter(event -> event instanceof Event.Trouble)
+                .filter(event ->
+                        event instanceof Event.Trouble && event.toString().contains(name))
                 .map(event -> Event.seconds(event.at()) + " " + event)
                 .toList();
         return String.join("\n", trouble.subList(Math.max(0, trouble.size() - TROUBLE_SHOWN), trouble.size()));
