@@ -46,7 +46,7 @@ public final class NodeLimits {
                 settings.intValue("sluice.controller.requests.max"));
     }
 
-    private static long readerBytes(BrokerSettings settings) {
+    public static long readerBytes(BrokerSettings settings) {
         long bytes = settings.longValue("sluice.subscription.memory.bytes");
         return bytes > 0 ? Math.max(bytes, 1 << 20) : Runtime.getRuntime().maxMemory() / 2;
     }

@@ -27,6 +27,7 @@ import io.sluice.cluster.group.GroupLags;
 import io.sluice.cluster.membership.RelayMeters;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.QueueCreation;
+import io.sluice.cluster.node.NodeLimits;
 import io.sluice.cluster.relay.CoordinatorLocator;
 import io.sluice.cluster.relay.RelayLimits;
 import io.sluice.cluster.relay.RelayLink;
@@ -141,7 +142,12 @@ public final class ShareGroups implements Service.Instance, ShareStates, QueueSe
                 settings.intValue(GroupConfigs.MAX_DELAY),
                 metrics);
         this.states = new StateChanges(stored, access);
-        this.queues = new Queues(node, access, context.options().metrics(), Timers.of(context.system()));
+        this.queues = new Queues(
+                node,
+                access,
+                context.options().metrics(),
+                Timers.of(context.system()),
+                NodeLimits.readerBytes(settings));
     }
 
     @Override

@@ -35,6 +35,7 @@ public final class MqttMetrics {
 
     public final AtomicInteger connections = new AtomicInteger();
     public final AtomicLong outputBytes = new AtomicLong();
+    public final AtomicLong heldBytes = new AtomicLong();
     public final AtomicLong filterBytes = new AtomicLong();
     public final RefusalLog log = new RefusalLog();
     public final LongAdder sessions = new LongAdder();
@@ -65,6 +66,8 @@ public final class MqttMetrics {
     void register(Meters meters) {
         meters.gauge("mqtt.connections", "MQTT connections on this node", connections::get);
         meters.gauge("mqtt.output.bytes", "Bytes that wait for full MQTT sockets", outputBytes::get);
+        meters.gauge(
+                "mqtt.held.bytes", "Messages that wait for the window or the socket of their client", heldBytes::get);
         meters.gauge("mqtt.filters.bytes", "Memory of the filters of large MQTT sessions", filterBytes::get);
         meters.gauge("mqtt.sessions", "MQTT sessions that this node coordinates", sessions::sum);
         meters.counter("mqtt.messages.refused", "Messages of MQTT clients that were refused or timed out", refused);

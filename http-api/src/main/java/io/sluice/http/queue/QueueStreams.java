@@ -11,6 +11,7 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.headers.RawHeader;
 import akka.japi.Pair;
 import akka.japi.pf.PFBuilder;
+import akka.stream.KillSwitches;
 import akka.stream.SharedKillSwitch;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
@@ -40,11 +41,13 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 
 /** A queue as server-sent events. The worker acknowledges with separate requests, and the end of the stream releases the rest. */
 final class QueueStreams {
     private static final ByteString OPENING = ByteString.fromString("retry: 500\n\n");
     private static final ByteString COMMENT = ByteString.fromString(":\n\n");
+    private static final int PIECE_BYTES = 16 << 10;
 
     private final Node node;
     private final Queues queues;
@@ -110,9 +113,10 @@ final class QueueStreams {
                 .map(found -> {
                     worker.sent();
                     return json.events(lease, found);
-                });
+                })
+                .mapConcat(QueueStreams::pieces);
         return worker.started()
-                .thenApply(nothing -> response(exchange, events, over))
+                .thenApply(nothing -> response(exchange, events, worker, over))
                 .whenComplete((response, failure) -> {
                     if (failure != null || !exchange.request().method().equals(HttpMethods.GET)) {
                         over.complete(null);
@@ -138,17 +142,30 @@ final class QueueStreams {
     }
 
     private static Source<Deliveries, NotUsed> deliveries(Worker worker, StreamWindow window) {
-        return Source.unfoldAsync(
-                worker,
-                same -> window.room()
-                        .thenCompose(room -> worker.take(room, Worker.MAX_BYTES, ShareRequest.GROUP_LOCK))
-                        .thenApply(found -> {
-                            found.ifPresent(window::delivered);
-                            return found.map(deliveries -> Pair.create(worker, deliveries));
-                        }));
+        return Source.unfoldAsync(worker, same -> {
+            worker.drained();
+            return window.room()
+                    .thenCompose(room -> worker.take(room, Worker.MAX_BYTES, ShareRequest.GROUP_LOCK))
+                    .thenApply(found -> {
+                        found.ifPresent(window::delivered);
+                        return found.map(deliveries -> Pair.create(worker, deliveries));
+                    });
+        });
     }
 
-    private HttpResponse response(Exchange exchange, Source<ByteString, ?> events, CompletableFuture<Void> over) {
+    /** The connection buffers a few elements. As small copies they hold little, and demand tells that the events have left. */
+    private static Iterable<ByteString> pieces(ByteString events) {
+        return () -> IntStream.iterate(0, from -> from < events.length(), from -> from + PIECE_BYTES)
+                .<ByteString>mapToObj(
+                        from -> events.slice(from, from + PIECE_BYTES).compact())
+                .iterator();
+    }
+
+    private HttpResponse response(
+            Exchange exchange, Source<ByteString, ?> events, Worker worker, CompletableFuture<Void> over) {
+        // A problem would wait behind the bytes whose memory is needed, so the connection is cut.
+        SharedKillSwitch cut = KillSwitches.shared("evicted");
+        var _ = worker.evicted().thenRun(() -> cut.abort(Worker.eviction()));
         String path = PathPrefix.path(exchange.request());
         Source<ByteString, ?> bytes = Source.single(OPENING)
                 .concatLazy(events)
@@ -161,6 +178,7 @@ final class QueueStreams {
                         .build())
                 .keepAlive(heartbeat, () -> COMMENT)
                 .via(end.flow())
+                .via(cut.flow())
                 .watchTermination((none, ended) -> ended.whenComplete((done, failure) -> over.complete(null)));
         return HttpResponse.create()
                 .addHeader(RawHeader.create("Cache-Control", "no-cache"))

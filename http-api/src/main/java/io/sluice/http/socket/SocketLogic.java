@@ -17,6 +17,7 @@ import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.cluster.share.queue.Queues;
+import io.sluice.cluster.share.queue.Worker;
 import io.sluice.http.grant.Grant;
 import io.sluice.http.grant.GrantedReads;
 import io.sluice.http.query.QuerySource;
@@ -101,7 +102,7 @@ final class SocketLogic extends GuardedLogic {
             task.run();
             step();
         });
-        this.queues = new SocketQueues(queues, out, socket);
+        this.queues = new SocketQueues(queues, out, socket, () -> failStage(Worker.eviction()));
         this.queries = new SocketQueries(queries, sockets.options().maxRecordsBytes(), out, socket);
     }
 

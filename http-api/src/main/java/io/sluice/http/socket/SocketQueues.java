@@ -51,6 +51,7 @@ final class SocketQueues {
         boolean paused;
         boolean taking;
         boolean signDue;
+        boolean undrained;
 
         /** Locked, but not yet sent. */
         Deliveries ready;
@@ -67,13 +68,16 @@ final class SocketQueues {
     private final Queues queues;
     private final Consumer<ServerFrame> out;
     private final Executor socket;
+    private final Runnable cut;
     private final Map<String, Subscription> subscriptions = new LinkedHashMap<>();
     private final Queue<PendingAck> acks = new ArrayDeque<>(0);
 
     /**
      * @param socket runs a task on the socket's thread
+     * @param cut ends the connection at once
      */
-    SocketQueues(Queues queues, Consumer<ServerFrame> out, Executor socket) {
+    SocketQueues(Queues queues, Consumer<ServerFrame> out, Executor socket, Runnable cut) {
+        this.cut = cut;
         this.queues = queues;
         this.out = out;
         this.socket = socket;
@@ -112,6 +116,7 @@ final class SocketQueues {
                             from.autoAccept(),
                             decoder));
             subscriptions.put(frame.id(), subscription);
+            when(subscription, subscription.worker.evicted(), nothing -> cut.run());
             when(subscription, subscription.worker.started(), nothing -> {
                 subscription.started = true;
                 out.accept(new ServerFrame.Subscribed(frame.id(), Positions.EMPTY));
@@ -163,6 +168,10 @@ final class SocketQueues {
     /** The socket takes data: each subscription sends one frame or asks for records. */
     void onDemand(boolean withRecords) {
         for (Subscription subscription : subscriptions.values()) {
+            if (subscription.undrained) {
+                subscription.undrained = false;
+                subscription.worker.drained();
+            }
             if (subscription.signDue) {
                 subscription.signDue = false;
                 out.accept(new ServerFrame.Progress(subscription.frame.id(), Positions.EMPTY));
@@ -195,6 +204,7 @@ final class SocketQueues {
         Deliveries deliveries = subscription.ready;
         subscription.ready = null;
         subscription.worker.sent();
+        subscription.undrained = true;
         Projection projection = subscription.frame.projection();
         long cost = RecordCost.of(deliveries.records(), projection);
         subscription.credit.use(deliveries.records().size(), cost);

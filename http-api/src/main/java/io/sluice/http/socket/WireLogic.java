@@ -49,6 +49,9 @@ abstract class WireLogic extends TimerGraphStageLogic {
     /** What is given to the socket at once, unless one message is more: each time costs a message between actors and a call of the system. */
     private static final int PUSH_BYTES = 64 << 10;
 
+    /** The socket asks for more while it still holds what it got last. A large message goes in pieces, so that it counts until it has left. */
+    private static final int PIECE_BYTES = 128 << 10;
+
     private enum Timer {
         KEEP_ALIVE,
         CLOSE
@@ -138,7 +141,11 @@ abstract class WireLogic extends TimerGraphStageLogic {
             return;
         }
         sockets.sent(framed.length());
-        waiting.add(framed);
+        int from = 0;
+        for (; framed.length() - from > 2 * PIECE_BYTES; from += PIECE_BYTES) {
+            waiting.add(framed.slice(from, from + PIECE_BYTES));
+        }
+        waiting.add(framed.drop(from));
     }
 
     /** Sends a close frame after what waits; the second is not sent. */

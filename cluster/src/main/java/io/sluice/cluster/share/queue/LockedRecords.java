@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.function.LongPredicate;
 
 /** Collects the records of acquired ranges from their batches, and finds the offsets that have no record. */
 final class LockedRecords {
@@ -26,16 +27,23 @@ final class LockedRecords {
 
     private final Queue<AcquiredRange> ranges;
     private final boolean accept;
+    private final LongPredicate memory;
     private long next;
     private long bytes;
 
-    LockedRecords(List<AcquiredRange> ranges, boolean accept) {
+    /** @param memory takes the bytes of one more record, if it can */
+    LockedRecords(List<AcquiredRange> ranges, boolean accept, LongPredicate memory) {
+        this.memory = memory;
         this.ranges = new ArrayDeque<>(ranges);
         this.accept = accept;
     }
 
     boolean isComplete() {
         return ranges.isEmpty();
+    }
+
+    boolean isInflated() {
+        return bytes >= MAX_DECODED_BYTES;
     }
 
     long nextOffset() {
@@ -49,6 +57,10 @@ final class LockedRecords {
             Record record = all.get(i);
             advance(record.offset(), Acknowledgement.Type.GAP);
             if (!isComplete() && nextOffset() == record.offset()) {
+                if (!memory.test(DecodedBatch.sizeOf(record))) {
+                    returnRest();
+                    return;
+                }
                 records.add(record);
                 counts.add(ranges.element().deliveryCount());
                 advance(record.offset() + 1, accept ? Acknowledgement.Type.ACCEPT : null);
@@ -56,7 +68,13 @@ final class LockedRecords {
         }
         advance(batch.nextOffset(), Acknowledgement.Type.GAP);
         bytes += batch.sizeInBytes();
-        while (bytes >= MAX_DECODED_BYTES && !isComplete()) {
+        if (isInflated()) {
+            returnRest();
+        }
+    }
+
+    private void returnRest() {
+        while (!isComplete()) {
             long first = nextOffset();
             AcquiredRange range = ranges.remove();
             overflow.add(new AcquiredRange(first, range.last(), range.deliveryCount()));

@@ -2,6 +2,7 @@
 package io.sluice.cluster.share.queue;
 
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.actors.share.ShareAccess;
@@ -45,11 +46,14 @@ public final class Queues {
     final Node node;
     final ShareAccess shares;
     final Timers timers;
+    final WorkerMemory memory;
     private final Map<String, SharedMember> members = new ConcurrentHashMap<>();
     private final AtomicInteger workers = new AtomicInteger();
     private final Counter refused;
 
-    public Queues(Node node, ShareAccess shares, MeterRegistry meters, Timers timers) {
+    /** @param readerBytes the budget of the node's readers, of which the workers get an eighth */
+    public Queues(Node node, ShareAccess shares, MeterRegistry meters, Timers timers, long readerBytes) {
+        this.memory = new WorkerMemory(readerBytes / 8, timers);
         this.node = node;
         this.shares = shares;
         this.timers = timers;
@@ -58,6 +62,12 @@ public final class Queues {
                 .register(meters);
         Gauge.builder("sluice.queue.workers", workers, AtomicInteger::get)
                 .description("queue subscriptions, streams and waiting leases")
+                .register(meters);
+        Gauge.builder("sluice.queue.memory.bytes", memory, WorkerMemory::used)
+                .description("records that wait for the sockets of workers")
+                .register(meters);
+        FunctionCounter.builder("sluice.queue.evicted", memory, WorkerMemory::evicted)
+                .description("stalled workers that were disconnected because others needed their memory")
                 .register(meters);
         refused = Counter.builder("sluice.queue.refused")
                 .description("workers refused because a limit was reached")

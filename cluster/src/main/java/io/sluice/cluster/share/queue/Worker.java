@@ -31,6 +31,9 @@ public final class Worker {
     private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
     private static final int WARNING_INTERVAL_MS = 10_000;
 
+    /** How long a worker pauses whose next record has found no memory. */
+    private static final int STARVED_MS = 500;
+
     private final UUID owner = UUID.randomUUID();
     private final Queues queues;
     private final SharedMember member;
@@ -39,7 +42,10 @@ public final class Worker {
     private final RecordDecoder decoder;
     private final Set<ShareKey> partitions = ConcurrentHashMap.newKeySet();
     final Holdings holdings;
+    private final CompletableFuture<Void> evicted = new CompletableFuture<>();
+    private final WorkerMemory.Share memory;
     private PendingFetch fetch;
+    private long starvedUntilMs;
 
     /** Goes on with a take that waits until this worker holds nothing; null if none does. */
     private Runnable parked;
@@ -62,6 +68,8 @@ public final class Worker {
             RecordDecoder decoder) {
         this.queues = queues;
         this.holdings = new Holdings(queues.timers::nowMs);
+        this.memory = queues.memory.new Share(this::evict);
+        this.starvedUntilMs = queues.timers.nowMs();
         this.member = member;
         this.registration = registration;
         this.autoAccept = autoAccept;
@@ -85,7 +93,7 @@ public final class Worker {
     }
 
     /**
-     * Waits for records and locks them. One call at a time, and call {@link #sent} before the next.
+     * Waits for records and locks them. One call at a time, and call {@link #sent} and {@link #drained} before the next.
      *
      * @return empty after {@link #interrupt} or {@link #close}; fails with a {@link SubscriptionException}
      */
@@ -103,7 +111,7 @@ public final class Worker {
             queues.timers.execute(() -> result.complete(Optional.empty()));
             return;
         }
-        long waitMs = holdings.waitMs();
+        long waitMs = Math.max(holdings.waitMs(), starvedUntilMs - queues.timers.nowMs());
         if (waitMs > 0) {
             parked = () -> attempt(maxRecords, maxBytes, lockMs, result);
             cancelTimer = queues.timers.after(waitMs, this::unpark);
@@ -120,6 +128,7 @@ public final class Worker {
                             } else if (found.isPresent()) {
                                 result.complete(found);
                             } else {
+                                memory.release();
                                 attempt(maxRecords, maxBytes, lockMs, result);
                             }
                         },
@@ -141,7 +150,7 @@ public final class Worker {
         }
         unsent = granted;
         MemberTopic.Partition partition = granted.partition();
-        var locked = new LockedRecords(granted.acquired().ranges(), autoAccept);
+        var locked = new LockedRecords(granted.acquired().ranges(), autoAccept, memory::take);
         return fill(locked, partition)
                 .thenCompose(nothing -> settle(locked, partition))
                 .thenApply(deliverable -> deliverable && !locked.records.isEmpty()
@@ -184,7 +193,11 @@ public final class Worker {
     /** Returns whether the records may be delivered. */
     private synchronized CompletionStage<Boolean> settle(LockedRecords locked, MemberTopic.Partition partition) {
         if (!locked.overflow.isEmpty()) {
-            partition.highlyCompressed = true;
+            if (locked.isInflated()) {
+                partition.highlyCompressed = true;
+            } else if (locked.records.isEmpty()) {
+                starvedUntilMs = queues.timers.nowMs() + STARVED_MS;
+            }
             undo(partition.key, locked.overflow);
         }
         if (closed || locked.settled.isEmpty()) {
@@ -198,6 +211,30 @@ public final class Worker {
     /** The records of the latest {@link #take} go to the client, so their delivery counts from now on. */
     public void sent() {
         unsent = null;
+    }
+
+    /** The socket has taken the records that were {@link #sent}, so they need no memory any more. */
+    public void drained() {
+        if (unsent == null) {
+            memory.release();
+        }
+    }
+
+    /** Completes if the worker was closed because it has stalled with memory that others need. Cut its connection then. */
+    public CompletionStage<Void> evicted() {
+        return evicted;
+    }
+
+    /** The cause with which the stream of an {@link #evicted} worker fails. */
+    public static SubscriptionException eviction() {
+        return new SubscriptionException(
+                SubscriptionException.Code.EVICTED,
+                "the worker has stalled, and others need its memory (sluice.subscription.memory.bytes)");
+    }
+
+    private void evict() {
+        close(true);
+        evicted.complete(null);
     }
 
     /** Ends a waiting {@link #take}. It still returns records that are already being locked. */
@@ -225,6 +262,7 @@ public final class Worker {
 
     /** The records of an acknowledgement have their outcome. Call this if it was not sent with {@link #acknowledge}. */
     public void acknowledged(ShareKey key, Ack ack) {
+        memory.prove();
         holdings.acknowledged(key, ack.ranges());
         unpark();
     }
@@ -273,6 +311,7 @@ public final class Worker {
     }
 
     private void leave(int keepMs) {
+        memory.release();
         member.leave(registration, keepMs);
         queues.workerLeft();
     }

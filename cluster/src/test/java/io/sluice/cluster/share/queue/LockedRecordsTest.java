@@ -44,7 +44,7 @@ class LockedRecordsTest {
             first = range.last() + 1 + random.nextInt(10);
         }
 
-        var locked = new LockedRecords(ranges, accept);
+        var locked = new LockedRecords(ranges, accept, _ -> true);
         while (!locked.isComplete()) {
             long from = locked.nextOffset() / 7 * 7;
             locked.add(batch(from, from + 7, exists, 1));
@@ -61,7 +61,8 @@ class LockedRecordsTest {
 
     @Test
     void whatDoesNotFitIntoMemoryIsReturnedWithoutADelivery() {
-        var locked = new LockedRecords(List.of(new AcquiredRange(0, 9, 1), new AcquiredRange(12, 13, 2)), false);
+        var locked =
+                new LockedRecords(List.of(new AcquiredRange(0, 9, 1), new AcquiredRange(12, 13, 2)), false, _ -> true);
 
         locked.add(batch(0, 2, offset -> true, LockedRecords.MAX_DECODED_BYTES));
 

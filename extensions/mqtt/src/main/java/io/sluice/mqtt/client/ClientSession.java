@@ -291,6 +291,11 @@ public final class ClientSession implements Feed.Subscriber {
         }
 
         @Override
+        public boolean takes(long bytes) {
+            return replies.takes(bytes);
+        }
+
+        @Override
         public boolean publish(Outgoing packet) {
             return replies.publish(packet);
         }

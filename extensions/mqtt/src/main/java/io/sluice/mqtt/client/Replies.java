@@ -24,6 +24,9 @@ public interface Replies {
     /** Whether the packet is within the client's maximum size. */
     boolean fits(Outgoing packet);
 
+    /** Whether {@link #publish} has room for so many bytes. If not, {@link ClientSession#onWritable} follows as after that. */
+    boolean takes(long bytes);
+
     /** False if there is no room. Then {@link ClientSession#onWritable} is called when that may have changed. */
     boolean publish(Outgoing packet);
 

@@ -116,18 +116,27 @@ final class Output implements Replies {
     }
 
     @Override
-    public boolean publish(Outgoing packet) {
+    public boolean takes(long size) {
         if (closed || throttled || waitsForMemory || !channel.isWritable()) {
             return false;
         }
         MqttMetrics metrics = connection.node.metrics;
-        long size = packets.sizeOf(packet, 0);
         if (size >= channel.bytesBeforeUnwritable() && metrics.outputBytes.get() >= Connections.OUTPUT_BYTES_MAX) {
             metrics.reached(MqttMetrics.Limit.OUTPUT_MEMORY);
             waitsForMemory = true;
             connection.loop.awaitMemory(connection);
             return false;
         }
+        return true;
+    }
+
+    @Override
+    public boolean publish(Outgoing packet) {
+        long size = packets.sizeOf(packet, 0);
+        if (!takes(size)) {
+            return false;
+        }
+        MqttMetrics metrics = connection.node.metrics;
         int pauseMs = Math.max(writeTimed(packet), connection.charge(QuotaType.FETCH, size));
         metrics.delivered.increment();
         if (channel.isActive() && !channel.isWritable()) {

@@ -83,6 +83,15 @@ final class Backlog {
         noted.computeIfAbsent(partition, none -> new OffsetRanges()).add(from, to, haveRoom);
     }
 
+    int heldBytes() {
+        return heldBytes;
+    }
+
+    /** The weight of the next message; 0 if it must be read first. */
+    int nextBytes() {
+        return held.isEmpty() ? 0 : held.peek().message().weight();
+    }
+
     /** Null if the next one must be read first, or if nothing waits. */
     StoredMessage poll() {
         StoredMessage next = held.poll();

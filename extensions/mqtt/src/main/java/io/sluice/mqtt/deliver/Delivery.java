@@ -29,6 +29,9 @@ public final class Delivery {
     /** Then the other connections of the thread get their turn. */
     private static final int STEPS_MAX = 1_000;
 
+    /** Above this on a node, a connection keeps only the offsets of the messages that it can't send at once. */
+    static final long NODE_HELD_BYTES_MAX = 32 << 20;
+
     /** What a delivery needs of its node. */
     public interface Surroundings {
         MessageLog feed();
@@ -54,6 +57,7 @@ public final class Delivery {
     /** Messages with QoS 0 from before these positions were published while the client was away. */
     private Map<PartitionId, Long> resumedAt = Map.of();
 
+    private int counted;
     private boolean running;
     private boolean sending;
     private boolean yielded;
@@ -96,6 +100,7 @@ public final class Delivery {
     /** While it is false, nothing is sent and matches go on gathering. */
     public void setRunning(boolean running) {
         this.running = running;
+        count();
         send();
     }
 
@@ -149,6 +154,7 @@ public final class Delivery {
         if (!progressed) {
             backlog.release();
             window.trim();
+            count();
         }
         progressed = false;
         if (readFailed) {
@@ -168,7 +174,9 @@ public final class Delivery {
             return;
         }
         sending = true;
-        for (int steps = 0; running && window.write() && window.hasRoom() && step(); steps++) {
+        for (int steps = 0;
+                running && window.write() && window.hasRoom() && port.takes(backlog.nextBytes()) && step();
+                steps++) {
             progressed = true;
             if (steps == STEPS_MAX) {
                 yielded = true;
@@ -180,6 +188,19 @@ public final class Delivery {
             }
         }
         sending = false;
+        if (backlog.heldBytes() > 0 && node.metrics().heldBytes.get() > NODE_HELD_BYTES_MAX) {
+            backlog.release();
+        }
+        count();
+    }
+
+    /** A connection that ends stops running, and so gives its share back. */
+    private void count() {
+        int held = running ? backlog.heldBytes() : 0;
+        if (held != counted) {
+            node.metrics().heldBytes.addAndGet(held - counted);
+            counted = held;
+        }
     }
 
     /** False if there is nothing to do for now. */
@@ -224,6 +245,7 @@ public final class Delivery {
             if (lease != null) {
                 Subscription subscription = subscriptions.get(member.name());
                 StoredMessage stored = lease.message();
+                lease.dropMessage();
                 boolean retain =
                         subscription.retainAsPublished() && stored.message().retain();
                 deliver(SubscriptionSet.matchOf(subscription, stored, 1, retain), false, lease);

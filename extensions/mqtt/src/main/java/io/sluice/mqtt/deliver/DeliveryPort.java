@@ -9,6 +9,9 @@ public interface DeliveryPort {
     /** Whether the packet is within the client's maximum size. */
     boolean fits(Outgoing packet);
 
+    /** Whether {@link #publish} would take a packet of this size now. If not, {@link Delivery#send} is called as after that. */
+    boolean takes(long bytes);
+
     /** False if the socket or a quota has no room. Then {@link Delivery#send} is called when that may have changed. */
     boolean publish(Outgoing packet);
 

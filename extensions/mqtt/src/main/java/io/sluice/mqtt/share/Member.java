@@ -142,6 +142,7 @@ final class Member implements SharedSubscription {
 
     private void hold(LockedBatch batch) {
         worker.sent();
+        worker.drained(); // The connection counts what it sends, and the rest goes back within a tick.
         all.skipped.add(batch.records - batch.matches);
         int forPrefetch = batch.records * PREFETCH / Math.max(1, batch.matches);
         takeRecords = Math.min(forPrefetch, Worker.MAX_RECORDS);
@@ -256,10 +257,12 @@ final class Member implements SharedSubscription {
 
     private final class Leased implements Lease {
         private final LockedBatch batch;
-        private final StoredMessage message;
+        private final long offset;
+        private StoredMessage message;
 
         Leased(LockedBatch batch, StoredMessage message) {
             this.batch = batch;
+            this.offset = message.offset();
             this.message = message;
         }
 
@@ -269,18 +272,23 @@ final class Member implements SharedSubscription {
         }
 
         @Override
+        public void dropMessage() {
+            message = null;
+        }
+
+        @Override
         public void accept() {
-            settle(batch, message.offset(), Acknowledgement.Type.ACCEPT);
+            settle(batch, offset, Acknowledgement.Type.ACCEPT);
         }
 
         @Override
         public void reject() {
-            settle(batch, message.offset(), Acknowledgement.Type.REJECT);
+            settle(batch, offset, Acknowledgement.Type.REJECT);
         }
 
         @Override
         public void release() {
-            settle(batch, message.offset(), Acknowledgement.Type.RELEASE);
+            settle(batch, offset, Acknowledgement.Type.RELEASE);
         }
     }
 }

@@ -30,6 +30,9 @@ public interface SharedSubscription {
     interface Lease {
         StoredMessage message();
 
+        /** Ends the use of {@link #message}, so that a client that acknowledges nothing holds no messages. */
+        void dropMessage();
+
         void accept();
 
         /** Nobody gets it again. */

@@ -31,6 +31,7 @@ import io.sluice.testing.LogLines;
 import io.sluice.testing.Patience;
 import io.sluice.testing.mqtt.Bytes;
 import io.sluice.testing.mqtt.Connect;
+import io.sluice.testing.mqtt.Packet;
 import io.sluice.testing.mqtt.PacketType;
 import io.sluice.testing.mqtt.Property;
 import io.sluice.testing.mqtt.RawMqtt;
@@ -122,7 +123,8 @@ class OutputIT {
     @AfterEach
     void disconnect() {
         opened.forEach(RawMqtt::close);
-        await("all memory is given back").until(() -> connections.metrics.outputBytes.get() == 0);
+        await("all memory is given back")
+                .until(() -> connections.metrics.outputBytes.get() + connections.metrics.heldBytes.get() == 0);
     }
 
     @AfterAll
@@ -157,6 +159,35 @@ class OutputIT {
             assertThat(stalled.untilClosed()).isEmpty();
         } finally {
             memory.addAndGet(-others);
+        }
+    }
+
+    @Test
+    void atTheLimitOfHeldMessagesAClientWithAFullWindowHoldsNoneAndMissesNone() throws IOException {
+        // Given others that hold all the memory
+        AtomicLong held = connections.metrics.heldBytes;
+        long others = 1L << 30;
+        RawMqtt slow =
+                connect(client("window").with(Property.RECEIVE_MAXIMUM, 1)).subscribe("jobs/#", 1);
+        RawMqtt office = connect(client("office"));
+        held.addAndGet(others);
+
+        try {
+            // When
+            for (int i = 0; i < 5; i++) {
+                office.publish(message("jobs/" + i, new byte[10_000]).qos(1));
+            }
+
+            // Then
+            for (int i = 0; i < 5; i++) {
+                Packet next = slow.expect(PacketType.PUBLISH);
+                slow.ping();
+                assertThat(next.topic()).isEqualTo("jobs/" + i);
+                assertThat(held).hasValue(others);
+                slow.acknowledge(next);
+            }
+        } finally {
+            held.addAndGet(-others);
         }
     }
 

@@ -170,6 +170,11 @@ final class SimulatedConnection implements Replies, Rights {
     }
 
     @Override
+    public boolean takes(long bytes) {
+        return !full;
+    }
+
+    @Override
     public boolean publish(Outgoing packet) {
         Violation.unless(packet.duplicate() || packet.stored().expiresAtMs() >= connAckAtMs, "has expired", packet);
         if (!full && time.fault(5)) {
