@@ -14,6 +14,8 @@ packages=(kcat python3-kafka python3-confluent-kafka python3-snappy python3-lz4 
 packages+=(postgresql)
 # MQTT's clients, and the broker that Sluice is compared with; the test starts its own
 packages+=(mosquitto-clients python3-paho-mqtt mosquitto)
+# moves the clock of a node
+packages+=(libfaketime)
 command -v npm >/dev/null || packages+=(npm)
 installed() { dpkg-query -W -f '${Status}\n' "${packages[@]}" 2>/dev/null | grep -c 'install ok installed' || true; }
 if [ "$(installed)" -ne ${#packages[@]} ]; then

@@ -42,6 +42,9 @@ public record GroupSettings(
     /** The offsets of groups that begin like this never expire. They are those of SQL queries, which may be paused for long. */
     public static final String PERMANENT_GROUPS = "_sluice_sql_";
 
+    /** A mirror in another cluster commits its positions to a group that begins like this. */
+    public static final String MIRROR_GROUPS = "__mirror-";
+
     /** Kafka's defaults where Kafka has the key. */
     public static final GroupSettings DEFAULTS = new GroupSettings(
             6_000,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.command;
 
+import io.sluice.actors.group.GroupSettings;
 import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.security.UserText;
 import java.util.List;
@@ -44,7 +45,9 @@ final class Dependents {
     }
 
     private static boolean isEngine(String group) {
-        return group.startsWith(EngineResources.QUERY_PREFIX) || group.startsWith("connect-");
+        return group.startsWith(EngineResources.QUERY_PREFIX)
+                || group.startsWith("connect-")
+                || group.startsWith(GroupSettings.MIRROR_GROUPS);
     }
 
     private static String name(String group, boolean share) {

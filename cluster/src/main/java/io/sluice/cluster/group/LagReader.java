@@ -36,6 +36,9 @@ public final class LagReader {
     /** Since when there was something, where the last call found something. */
     private volatile Map<Spot, Long> times = Map.of();
 
+    /** Where only the markers of transactions followed a position, up to which offset. Their deletion is no loss. */
+    private volatile Map<Position, Long> markersEnd = Map.of();
+
     public LagReader(Backlogs backlogs) {
         this.backlogs = backlogs;
     }
@@ -49,18 +52,26 @@ public final class LagReader {
                 .thenCompose(known -> times(positions, ends))
                 .thenApply(since -> {
                     List<GroupLag> lags = new ArrayList<>();
+                    Map<Position, Long> markers = new HashMap<>(markersEnd);
+                    markers.keySet().retainAll(new HashSet<>(positions));
                     for (Position position : positions) {
                         Ends of = ends.get(position.partition()).join();
                         if (of != null) {
-                            lags.add(lag(position, of, since));
+                            long unread = markers.getOrDefault(position, position.offset());
+                            GroupLag lag = lag(position, unread, of, since);
+                            if (lag.missed() == 0 && lag.toLastStable() > 0 && lag.sinceMs() == Backlog.NOTHING) {
+                                markers.put(position, of.lastStable());
+                            }
+                            lags.add(lag);
                         }
                     }
+                    markersEnd = markers;
                     times = since;
                     return lags;
                 });
     }
 
-    private static GroupLag lag(Position position, Ends of, Map<Spot, Long> since) {
+    private static GroupLag lag(Position position, long unread, Ends of, Map<Spot, Long> since) {
         long from = Math.max(of.start(), position.offset());
         long behind = OffsetJumps.between(from, of.highWatermark());
         return new GroupLag(
@@ -70,7 +81,7 @@ public final class LagReader {
                 behind,
                 OffsetJumps.between(from, of.lastStable()),
                 behind == 0 ? Backlog.NOTHING : since.getOrDefault(position.spot(of), GroupLag.UNKNOWN),
-                position.offset() < 0 ? 0 : OffsetJumps.between(position.offset(), of.start()));
+                unread < 0 ? 0 : OffsetJumps.between(unread, of.start()));
     }
 
     private CompletableFuture<Map<Spot, Long>> times(

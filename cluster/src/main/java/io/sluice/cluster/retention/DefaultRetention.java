@@ -5,6 +5,7 @@ import io.sluice.actors.download.Downloads;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.cluster.Node;
+import io.sluice.cluster.group.Backlog;
 import io.sluice.cluster.group.GroupLags;
 import io.sluice.cluster.metadata.Marks;
 import io.sluice.cluster.metadata.MetadataImage;
@@ -157,7 +158,7 @@ public final class DefaultRetention implements Service.Instance {
                             .map(each -> byTimestamp(each, oldestMs))
                             .toList()))
                     .thenCompose(
-                            old -> delete(old.stream().flatMap(Optional::stream).toList()))
+                            old -> delete(old.stream().flatMap(Optional::stream).toList(), oldestMs))
                     .thenAccept(found::addAll);
         }
         return done.thenApply(all -> found);
@@ -181,29 +182,39 @@ public final class DefaultRetention implements Service.Instance {
                 });
     }
 
-    private CompletableFuture<List<Holdup>> delete(List<Expired> expired) {
+    private CompletableFuture<List<Holdup>> delete(List<Expired> expired, long oldestMs) {
         if (expired.isEmpty()) {
             return CompletableFuture.completedFuture(List.of());
         }
-        return readers.ask(expired.stream().map(Expired::key).toList()).thenApply(needs -> {
-            List<Holdup> found = new ArrayList<>();
+        return readers.ask(expired.stream().map(Expired::key).toList()).thenCompose(needs -> {
+            List<CompletableFuture<Optional<Holdup>>> found = new ArrayList<>();
             for (Expired each : expired) {
                 long start = each.leader().view().logStartOffset();
                 Need need = needs.get(each.key());
                 long before = need == null ? each.before() : Math.min(each.before(), Math.max(start, need.offset()));
                 if (before < each.before()) {
-                    found.add(new Holdup(
-                            need.reader(),
-                            each.leader().partition().topic(),
-                            OffsetJumps.between(before, each.before())));
+                    found.add(holdup(need.reader(), each, before, oldestMs));
                 }
                 if (before > start && applies(each.key().topicId())) {
                     each.leader()
                             .deleteRecords(before, (error, newStart) -> {}); // The next check repeats one that fails.
                 }
             }
-            return found;
+            return GroupLags.all(found)
+                    .thenApply(all -> all.stream().flatMap(Optional::stream).toList());
         });
+    }
+
+    /** A reader that has only the markers of transactions left to read is not behind. */
+    private CompletableFuture<Optional<Holdup>> holdup(String reader, Expired expired, long from, long oldestMs) {
+        String topic = expired.leader().partition().topic();
+        Holdup holdup = new Holdup(reader, topic, OffsetJumps.between(from, expired.before()));
+        return node.backlogs()
+                .from(topic, expired.key().partition(), from)
+                .thenApply(unread ->
+                        unread != null && (unread.sinceMs() == Backlog.NOTHING || unread.sinceMs() >= oldestMs)
+                                ? Optional.empty()
+                                : Optional.of(holdup));
     }
 
     private void show(List<Holdup> found) {

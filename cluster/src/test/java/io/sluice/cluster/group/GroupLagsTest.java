@@ -62,7 +62,9 @@ class GroupLagsTest {
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private ErrorCode leaderSays = ErrorCode.NONE;
     private boolean timesFail;
+    private long start = START;
     private long stable = STABLE;
+    private final List<String> missed = new ArrayList<>();
     private boolean allAborted;
 
     /** What was asked for its time. */
@@ -75,7 +77,7 @@ class GroupLagsTest {
                 registry,
                 () -> Instant.ofEpochMilli(NOW_MS),
                 new GroupLags.Limits(partitionsMax, 10_000),
-                (lag, records) -> {});
+                (lag, records) -> missed.add(lag.group() + " " + records));
     }
 
     private CompletableFuture<Answer> ask(int broker, Question question) {
@@ -89,7 +91,7 @@ class GroupLagsTest {
         boolean told = leaderSays == ErrorCode.NONE && !(question instanceof When && timesFail);
         return CompletableFuture.completedFuture(
                 told
-                        ? new Answer(ErrorCode.NONE, 1, START, end, HIGH, found, null, () -> {})
+                        ? new Answer(ErrorCode.NONE, 1, start, end, HIGH, found, null, () -> {})
                         : Answer.failed(leaderSays == ErrorCode.NONE ? ErrorCode.KAFKA_STORAGE_ERROR : leaderSays));
     }
 
@@ -100,6 +102,22 @@ class GroupLagsTest {
             values.put(gauge.getId().getTag("group") + "-" + gauge.getId().getTag("partition"), gauge.value());
         }
         return values;
+    }
+
+    @Test
+    void deletedMarkersAfterTheLastRecordAreNotMissed() {
+        stable = HIGH;
+        allAborted = true;
+        coordinators.commit("billing", 0, HIGH - 1);
+        GroupLags lags = lags(100);
+        lags.look();
+        coordinators.commit("mail", 0, HIGH - 5);
+
+        start = HIGH;
+        lags.look();
+        lags.look();
+
+        assertThat(missed).containsExactly("mail 5");
     }
 
     @Test

@@ -31,6 +31,7 @@ class LibraryInternalsIT {
             CommitCache ProcessorNode
             CommitCache ProcessorRecordContext
             ConnectionStage UpgradeToOtherProtocolResponseHeader
+            GuardedSinkTask setAccessible
             Http2Connections Http2
             Http2Connections Http2Ext
             Http2Connections TelemetrySpi

@@ -85,7 +85,7 @@ class DefaultRetentionIT {
     @Test
     void readersKeepWhatTheyNeedAndAreNamed() throws Exception {
         // Given
-        for (String topic : List.of("abandoned", "member", "queue", "query", "sink", "chosen")) {
+        for (String topic : List.of("abandoned", "member", "queue", "query", "sink", "mirror", "chosen")) {
             write(topic, Duration.ZERO);
         }
         commit("gone", "abandoned");
@@ -93,6 +93,9 @@ class DefaultRetentionIT {
         commit("_sluice_sql_totals", "query");
         commit("connect-archive", "sink");
         commit("connect-archive", "chosen");
+        commit("__mirror-east-1", "mirror");
+        writeOneInATransaction("finished");
+        commit("connect-archive", "finished");
         admin.alterShareGroupOffsets("billing", Map.of(new TopicPartition("queue", 0), 1L))
                 .all()
                 .get();
@@ -117,8 +120,9 @@ class DefaultRetentionIT {
                             "the group \"app\" holds back 2 expired records of member",
                             "the queue \"billing\" holds back 2 expired records of queue",
                             "the group \"_sluice_sql_totals\" holds back 2 expired records of query",
-                            "the group \"connect-archive\" holds back 2 expired records of sink"));
-            for (String topic : List.of("member", "queue", "query", "sink")) {
+                            "the group \"connect-archive\" holds back 2 expired records of sink",
+                            "the group \"__mirror-east-1\" holds back 2 expired records of mirror"));
+            for (String topic : List.of("member", "queue", "query", "sink", "mirror", "finished")) {
                 await(topic).until(() -> start(topic) == 1);
             }
             await().until(() -> start("abandoned") == 3 && start("chosen") == 3);
@@ -180,6 +184,17 @@ class DefaultRetentionIT {
                 producer.send(new ProducerRecord<>(topic, 0, timestamp, "key", "value"))
                         .get();
             }
+        }
+    }
+
+    private void writeOneInATransaction(String topic) throws Exception {
+        cluster.topic(topic, 1, 3);
+        Map<String, Object> settings = Map.of("bootstrap.servers", cluster.bootstrap(), "transactional.id", topic);
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>(topic, "value")).get();
+            producer.commitTransaction();
         }
     }
 

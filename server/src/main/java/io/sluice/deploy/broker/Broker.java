@@ -85,10 +85,19 @@ public final class Broker implements AutoCloseable {
         return start(settings, Wiring.STANDARD, listening);
     }
 
+    /** With another time of day than the system's. */
+    public static Broker startAt(InstantSource clock, BrokerSettings settings) {
+        return start(settings, Wiring.STANDARD, () -> {}, clock);
+    }
+
     static Broker start(BrokerSettings settings, Wiring wiring, Runnable listening) {
+        return start(settings, wiring, listening, InstantSource.system());
+    }
+
+    private static Broker start(BrokerSettings settings, Wiring wiring, Runnable listening, InstantSource clock) {
         while (true) {
             try {
-                return startOnce(settings, wiring, listening);
+                return startOnce(settings, wiring, listening, clock);
             } catch (StartupException failed) {
                 if (!failed.isPassing()) {
                     throw failed;
@@ -98,14 +107,13 @@ public final class Broker implements AutoCloseable {
         }
     }
 
-    private static Broker startOnce(BrokerSettings settings, Wiring wiring, Runnable listening) {
+    private static Broker startOnce(BrokerSettings settings, Wiring wiring, Runnable listening, InstantSource clock) {
         PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        Broker broker =
-                new Broker(NodeStart.open(wiring.node(settings, metrics, InstantSource.system())), settings, metrics);
+        Broker broker = new Broker(NodeStart.open(wiring.node(settings, metrics, clock)), settings, metrics);
         try {
             rememberQuorum(settings);
             broker.listen(settings);
-            List<Protocol> protocols = wiring.protocols(metrics, InstantSource.system()).stream()
+            List<Protocol> protocols = wiring.protocols(metrics, clock).stream()
                     .filter(protocol -> protocol.isEnabled(settings))
                     .toList();
             protocols.forEach(protocol -> protocol.checkAddress(settings));

@@ -199,9 +199,12 @@ public final class SluiceBroker implements AutoCloseable {
 
     /** Collects what a broker shall be like. */
     public static final class Builder {
-        private final Map<String, String> settings = new LinkedHashMap<>();
+        final Map<String, String> settings = new LinkedHashMap<>();
         private Path dataDirectory;
         private int port;
+
+        /** Sluice's own tests let days pass with it. */
+        InstantSource clock = InstantSource.system();
 
         private Builder() {
             // A test wants to begin: no waiting for members that may come, and the coordinators' logs in few
@@ -246,7 +249,7 @@ public final class SluiceBroker implements AutoCloseable {
             all.put("log.dirs", directory.toString());
             all.put("listeners", "PLAINTEXT://127.0.0.1:" + port);
             try {
-                return new SluiceBroker(Broker.start(parse(all)), directory, temporary);
+                return new SluiceBroker(Broker.startAt(clock, parse(all)), directory, temporary);
             } catch (RuntimeException e) {
                 if (temporary) {
                     deleteTree(directory);

@@ -4,7 +4,9 @@ package io.sluice.deploy.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.cluster.node.Calendar;
 import io.sluice.deploy.http.QueueWorkers.Fate;
+import io.sluice.deploy.testing.DefaultRetentionAt;
 import io.sluice.deploy.testing.SluiceBroker;
 import io.sluice.testing.OwnThread;
 import io.sluice.testing.Requirement;
@@ -20,7 +22,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** On three nodes, workers of every kind crash, stop and delay at random. Each job is done, and only poison is a dead letter. */
+/**
+ * On three nodes, workers of every kind crash, stop and delay at random. Each job is done, and only poison is a dead letter.
+ * The jobs are nine days old, so the default retention deletes them right behind the workers.
+ */
 @Tag("slow")
 class RandomQueueIT {
     private static final Rest REST = new Rest();
@@ -39,15 +44,24 @@ class RandomQueueIT {
         List<String> jobs = IntStream.range(0, JOBS)
                 .mapToObj(number -> fate(number, random) + " " + number)
                 .toList();
+        Calendar calendar = new Calendar();
         List<SluiceBroker> brokers = ThreeBrokers.start(
                 data,
-                (builder, index) -> builder.config("sluice.mqtt.listen", "127.0.0.1:0")
+                (builder, index) -> DefaultRetentionAt.of(builder, calendar)
+                        .config("sluice.mqtt.listen", "127.0.0.1:0")
                         .config("group.share.min.heartbeat.interval.ms", "50")
                         .config("group.share.heartbeat.interval.ms", "50"));
         try {
             SluiceBroker first = brokers.get(0);
             ThreeBrokers.topic(brokers, QueueWorkers.TOPIC, 3);
             REST.ask(first, "PATCH", QueueWorkers.PATH, "{\"configs\":{\"share.retry.backoff.ms\":20}}", 200);
+            // The first worker tells the queue its topic.
+            REST.ask(
+                    first,
+                    "POST",
+                    QueueWorkers.PATH + "/lease",
+                    "{\"topics\":[\"" + QueueWorkers.TOPIC + "\"],\"wait\":0}",
+                    200);
             REST.ask(
                     first,
                     "POST",
@@ -57,6 +71,7 @@ class RandomQueueIT {
                             .toList()
                             .toString(),
                     200);
+            calendar.passDays(9, data.resolve("node-1"), data.resolve("node-2"), data.resolve("node-3"));
 
             CompletableFuture.allOf(random.longs(WORKERS)
                             .mapToObj(seed -> CompletableFuture.runAsync(
@@ -73,6 +88,11 @@ class RandomQueueIT {
                     .map(letter -> letter.get("value").asText())
                     .containsExactlyInAnyOrderElementsOf(isPoison.get(true));
             assertThat(workers.done).containsExactlyInAnyOrderElementsOf(isPoison.get(false));
+            for (int partition = 0; partition < 6; partition++) {
+                String path = "/v1/topics/" + QueueWorkers.TOPIC + "/partitions/" + partition + "/records";
+                Rest.await("the finished jobs expire")
+                        .until(() -> REST.get(first, path).get("records").isEmpty());
+            }
         } finally {
             ThreeBrokers.stop(brokers);
         }

@@ -15,9 +15,11 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Finds the groups for which the default retention waits: those with members, those of queries and sinks, and queues. */
+/** Finds the groups for which the default retention waits: those with members, those of queries, sinks and mirrors, and queues. */
 final class Readings {
-    private static final String SINKS = "connect-";
+    /** These begin the groups of queries, sinks and mirrors. */
+    private static final List<String> ENGINES =
+            List.of(GroupSettings.PERMANENT_GROUPS, "connect-", GroupSettings.MIRROR_GROUPS);
 
     private Readings() {}
 
@@ -42,10 +44,10 @@ final class Readings {
         return Stream.concat(queues.stream(), slowest.values().stream()).toList();
     }
 
-    /** A query assigns its partitions itself, and a stopped sink has no members, so their offsets tell their topics. */
+    /** Queries, mirrors and stopped sinks have no members, so their offsets tell their topics. */
     private static Set<String> topics(Group group) {
         Set<String> subscribed = group.hasMembers() ? OffsetRemovals.subscribedTopics(group) : Set.of();
-        if (subscribed != null && !group.id.startsWith(GroupSettings.PERMANENT_GROUPS) && !group.id.startsWith(SINKS)) {
+        if (subscribed != null && ENGINES.stream().noneMatch(group.id::startsWith)) {
             return subscribed;
         }
         Set<String> topics = new HashSet<>(subscribed == null ? Set.of() : subscribed);

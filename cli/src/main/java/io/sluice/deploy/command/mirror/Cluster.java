@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.command.mirror;
 
+import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.deploy.command.CommandFailure;
 import io.sluice.deploy.command.Connection;
 import io.sluice.deploy.command.Failures;
@@ -167,6 +168,27 @@ final class Cluster implements AutoCloseable {
     void deleteIfPresent(List<String> topics) {
         get(admin.deleteTopics(topics.stream().filter(topicNames()::contains).toList())
                 .all());
+    }
+
+    boolean isSluice() {
+        return get(admin.describeFeatures().featureMetadata())
+                .supportedFeatures()
+                .containsKey(MetadataLevels.FEATURE);
+    }
+
+    /** Of a Sluice: whether nobody has chosen a retention for its nodes. */
+    boolean hasDefaultRetention() {
+        String node = get(admin.describeCluster().nodes()).iterator().next().idString();
+        var broker = new ConfigResource(ConfigResource.Type.BROKER, node);
+        return get(admin.describeConfigs(List.of(broker)).all()).get(broker).entries().stream()
+                .filter(entry -> entry.name().matches("log\\.retention\\.(ms|minutes|hours)"))
+                .allMatch(ConfigEntry::isDefault);
+    }
+
+    void deleteGroupIfPresent(String group) {
+        if (groups(listed -> listed.groupId().equals(group)).contains(group)) {
+            get(admin.deleteConsumerGroups(List.of(group)).all());
+        }
     }
 
     /** @param settings by topic */

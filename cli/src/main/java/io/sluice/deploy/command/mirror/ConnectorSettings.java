@@ -12,6 +12,9 @@ import java.util.regex.Pattern;
 final class ConnectorSettings {
     static final String MIRROR = "sluice.mirror";
 
+    /** Without this setting, a copy has the default retention if its source has. */
+    static final String SETTINGS_FILTER = "config.property.filter.class";
+
     private static final String SOURCE = "source.cluster.";
     private static final String CONNECTORS = "org.apache.kafka.connect.mirror.";
     private static final String PLUG_INS = "io.sluice.connect.worker.mirror.";
@@ -83,7 +86,7 @@ final class ConnectorSettings {
         settings.put("sync.topic.configs.enabled", Boolean.toString(mirror.kind() != Mirror.Kind.MIGRATE));
         settings.put("sync.topic.configs.interval.seconds", "30");
         settings.put("config.properties.exclude", TopicSettings.HIDDEN_FROM_CONNECTOR);
-        settings.put("config.property.filter.class", PLUG_INS + "SourceRetention");
+        settings.put(SETTINGS_FILTER, PLUG_INS + "SourceRetention");
         if (mirror.kind() == Mirror.Kind.PREFIX) {
             settings.put("topic.filter.class", PLUG_INS + "OriginalTopics");
         }

@@ -125,10 +125,19 @@ final class CreateCommand implements Callable<Integer> {
         notes.addAll(access.apply(here));
         var settings = new ConnectorSettings(mirror, from.login(), overrides);
         Map<String, String> ofRecords = settings.ofRecords(copies.nodes(), copies.replicas(), copies.largestRecord());
+        if (source.isSluice()) {
+            ofRecords.put(SourceGroup.SETTING, SourceGroup.of(name, here).name());
+            if (here.hasDefaultRetention()) {
+                ofRecords.remove(ConnectorSettings.SETTINGS_FILTER);
+            }
+        }
         if (exists) {
             connectors.update(ofRecords, settings.ofOffsets());
         } else {
             connectors.create(ofRecords, settings.ofOffsets());
+        }
+        if (ofRecords.containsKey(SourceGroup.SETTING)) {
+            notes.addAll(new SourceGroup(ofRecords.get(SourceGroup.SETTING)).begin(source, topics.values()));
         }
         connectors.awaitRunning(!topics.isEmpty(), !exists);
 

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.apache.kafka.common.acl.AclBinding;
@@ -56,8 +57,10 @@ final class FinishCommand implements Callable<Integer> {
         try (Cluster here = Cluster.here(options.connection())) {
             if (isForced) {
                 List<String> active = new Checkpoints(mirror, here).apply(copy -> true);
+                List<String> notes = notesOfForce(mirror, active);
+                connectors.sourceGroup().map(SourceGroup::reminder).ifPresent(notes::add);
                 connectors.delete(here);
-                report(List.of(), notesOfForce(mirror, active));
+                report(List.of(), notes);
                 return 0;
             }
             try (Cluster source = from.open(options.connection(), mirror)) {
@@ -108,7 +111,9 @@ final class FinishCommand implements Callable<Integer> {
                     + Conditions.some(streamsGroups));
         }
         notes.add(OTHER_OFFSETS);
+        Optional<SourceGroup> group = connectors.sourceGroup();
         connectors.delete(here);
+        group.ifPresent(left -> notes.addAll(left.end(source)));
         report(moves, notes);
     }
 

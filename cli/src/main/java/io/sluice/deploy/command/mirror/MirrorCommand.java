@@ -58,10 +58,13 @@ public final class MirrorCommand {
         MirrorConnectors connectors = new MirrorConnectors(options.client(), name);
         String state = connectors.state().word();
         confirmation.ask("delete the " + state + " mirror " + name + ", which cannot be continued later");
+        List<String> notes =
+                connectors.sourceGroup().map(SourceGroup::reminder).stream().toList();
         try (Cluster here = Cluster.here(options.connection())) {
             connectors.delete(here);
         }
-        if (!output.printedJson(ordered("deleted", name))) {
+        if (!output.printedJson(ordered("deleted", name, "notes", notes))) {
+            notes.forEach(output::say);
             output.say("deleted the mirror " + name + "; its topics stay");
         }
     }

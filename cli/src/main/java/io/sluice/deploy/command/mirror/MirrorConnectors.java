@@ -85,6 +85,12 @@ record MirrorConnectors(ConnectClient client, String name) {
         return find().orElseThrow(() -> unknown(""));
     }
 
+    Optional<SourceGroup> sourceGroup() {
+        return client.find(records() + "/config")
+                .map(config -> config.path(SourceGroup.SETTING).textValue())
+                .map(SourceGroup::new);
+    }
+
     Optional<Mirror> find() {
         return client.find(records() + "/config").map(config -> {
             Map<String, String> settings = new HashMap<>();

@@ -7,6 +7,7 @@ import io.sluice.connect.worker.check.Sources;
 import io.sluice.connect.worker.offset.OffsetsTopicGuard;
 import io.sluice.connect.worker.secret.RedactedDeadLetters;
 import io.sluice.connect.worker.secret.WorkerSecrets;
+import io.sluice.connect.worker.sink.GuardedSinkTask;
 import io.sluice.connect.worker.truncate.CleanupPolicies;
 import io.sluice.connect.worker.truncate.CompactedTopics;
 import io.sluice.connect.worker.truncate.TruncateFilter;
@@ -75,7 +76,8 @@ final class NodeWorker {
                 new CleanupPolicies(settings)::isCompacted,
                 new CompactedTopics(herder.connectMetrics().metrics()));
         var topics = new SourceTopics(settings);
-        ((PluginScan.Scanned) plugins).taskFactory = (type, tasks) -> sources.newTask(type, tasks, truncates, topics);
+        ((PluginScan.Scanned) plugins).taskFactory =
+                (type, tasks) -> GuardedSinkTask.around(sources.newTask(type, tasks, truncates, topics));
         new Connect<>(herder, server).start();
         sources.startMonitor();
 

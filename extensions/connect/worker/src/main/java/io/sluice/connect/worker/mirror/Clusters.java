@@ -9,10 +9,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicListing;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.mirror.MirrorSourceConfig;
 import org.apache.kafka.connect.mirror.ReplicationPolicy;
@@ -25,12 +27,17 @@ final class Clusters implements AutoCloseable {
     private static final int TIMEOUT_MS = 20_000;
 
     private final String alias;
+
+    /** Null unless the source is a Sluice. */
+    private final String group;
+
     private final ReplicationPolicy names;
     private final Admin source;
     private final Admin target;
 
     Clusters(MirrorSourceConfig config) {
         alias = config.getString("source.cluster.alias");
+        group = (String) config.originals().get("sluice.mirror.group");
         names = config.getConfiguredInstance("replication.policy.class", ReplicationPolicy.class);
         source = admin(config, "source.");
         try {
@@ -76,6 +83,21 @@ final class Clusters implements AutoCloseable {
             }
         }
         return starts;
+    }
+
+    /** The source's default retention keeps the records from these offsets on. */
+    void commit(Map<TopicPartition, Long> next) throws InterruptedException {
+        if (group == null || next.isEmpty()) {
+            return;
+        }
+        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+        next.forEach((partition, offset) -> offsets.put(partition, new OffsetAndMetadata(offset)));
+        var options = new AlterConsumerGroupOffsetsOptions().timeoutMs(TIMEOUT_MS);
+        try {
+            source.alterConsumerGroupOffsets(group, offsets, options).all().get();
+        } catch (ExecutionException e) {
+            LOG.info("The mirror {} cannot commit to the group {} of its source: {}", alias, group, e.getMessage());
+        }
     }
 
     @Override

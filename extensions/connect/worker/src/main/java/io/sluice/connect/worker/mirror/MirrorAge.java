@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 /**
  * {@code GET /sluice/mirror-age?connector=NAME}: the age of the oldest record that a mirror has not copied and its
  * damaged copies, or 204 if another worker has the connector. MirrorMaker's own metrics cover only records that it has
- * read, so they show nothing while it is stuck.
+ * read, so they show nothing while it is stuck. Each call also tells a source that is a Sluice how far the mirror has come.
  */
 @Path("/sluice/mirror-age")
 @Produces(MediaType.APPLICATION_JSON)
@@ -66,15 +66,15 @@ public final class MirrorAge {
             Map<TopicPartition, Map<String, Object>> positions = positions(alias, partitions, offsets);
             // The consumer logs a warning for the end of each partition that is not assigned.
             source.assign(partitions);
+            Map<TopicPartition, Long> next = new HashMap<>(source.beginningOffsets(partitions));
+            positions.forEach(
+                    (partition, copied) -> next.put(partition, ((Number) copied.get("offset")).longValue() + 1));
             try (Clusters clusters = new Clusters(config)) {
+                clusters.commit(next);
                 damage = clusters.ids(partitions)
                         .map(ids -> new DamagedCopies(alias, ids, source.endOffsets(partitions)).lines(positions))
                         .orElse(null);
             }
-            Map<TopicPartition, Long> next = new HashMap<>();
-            partitions.forEach(partition -> next.put(partition, 0L));
-            positions.forEach(
-                    (partition, copied) -> next.put(partition, ((Number) copied.get("offset")).longValue() + 1));
             return new Report(UncopiedRecords.ageMs(source, next, InstantSource.system(), TIMEOUT), damage);
         } catch (KafkaException e) {
             LoggerFactory.getLogger(MirrorAge.class).info("The age of {} is unknown: {}", alias, e.toString());

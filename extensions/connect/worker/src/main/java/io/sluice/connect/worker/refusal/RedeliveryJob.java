@@ -106,7 +106,7 @@ final class RedeliveryJob {
             }
         };
         try (RecordConversion conversion = new RecordConversion(sinks.worker(), connector, topic.settings())) {
-            Task task = sinks.worker().getPlugins().newTask(taskClass);
+            Task task = taskClass.getConstructor().newInstance();
             redeliver.invoke(task, topic.settings(), force, clients, conversion, hide, checkpoint);
         } catch (ReflectiveOperationException | IOException e) {
             throw new CompletionException(e);
