@@ -140,6 +140,7 @@ public final class ShareGroups implements Service.Instance, ShareStates, QueueSe
                 context.images()::image,
                 link("share"),
                 settings.intValue(GroupConfigs.MAX_DELAY),
+                topic -> context.rules().logConfig(context.images().image(), topic),
                 metrics);
         this.states = new StateChanges(stored, access);
         this.queues = new Queues(

@@ -12,8 +12,10 @@ import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.relay.RelayLink;
 import io.sluice.cluster.relay.RequestRelay;
 import io.sluice.log.ErrorCode;
+import io.sluice.log.LogConfig;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Sends requests to share partitions, on this node or another, and serves those of other nodes. */
@@ -22,6 +24,7 @@ public final class ShareRelay implements ShareAccess {
     private final Leaderships leaderships;
     private final Supplier<? extends MetadataImage> images;
     private final int maxDelayMs;
+    private final Function<MetadataImage.TopicInfo, LogConfig> configs;
     private final ShareMetrics metrics;
 
     public ShareRelay(
@@ -30,11 +33,13 @@ public final class ShareRelay implements ShareAccess {
             Supplier<? extends MetadataImage> images,
             RelayLink link,
             int maxDelayMs,
+            Function<MetadataImage.TopicInfo, LogConfig> configs,
             ShareMetrics metrics) {
         this.relay = new RequestRelay<>(new ShareService(partitions), link);
         this.leaderships = leaderships;
         this.images = images;
         this.maxDelayMs = maxDelayMs;
+        this.configs = configs;
         this.metrics = metrics;
     }
 
@@ -63,6 +68,13 @@ public final class ShareRelay implements ShareAccess {
 
         return acknowledge.longestDelayMs() > maxDelayMs
                 ? Optional.of("A delay must be at most " + maxDelayMs + " ms (" + GroupConfigs.MAX_DELAY + ").")
-                : Optional.empty();
+                : images.get()
+                        .topic(request.key().topicId())
+                        .map(configs)
+                        .filter(config -> config.delete()
+                                && config.retentionMs() >= 0
+                                && acknowledge.longestDelayMs() >= config.retentionMs())
+                        .map(config -> "A delay must be shorter than the topic's retention.ms of "
+                                + config.retentionMs() + ", which would delete the record before it is due.");
     }
 }
