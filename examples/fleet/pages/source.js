@@ -14,6 +14,7 @@ export const land = await (await fetch('/land.json')).json();
 const { subscribe } = await import(`${land.node}/sluice.js`);
 
 export const PERIOD_MS = 2000;
+const SILENCE_MS = 15 * PERIOD_MS;
 
 // Another link to the same page does not load it again.
 window.addEventListener('hashchange', () => location.reload());
@@ -37,6 +38,21 @@ function showStatus(status) {
   document.getElementById('status').classList.toggle('live', status === 'live');
 }
 
+/** A page that is connected but gets nothing must not look live. @type {ReturnType<typeof setTimeout>} */
+let silence;
+
+function showLive() {
+  showStatus('live');
+  clearTimeout(silence);
+  silence = setTimeout(() => showStatus('no new records'), SILENCE_MS);
+}
+
+/** @param {string} status */
+function showTrouble(status) {
+  clearTimeout(silence);
+  showStatus(status);
+}
+
 async function grant() {
   const response = await post('/grant');
   if (response.status === 401) return null;
@@ -56,14 +72,19 @@ export async function follow(options, onValue) {
     fields: ['value'],
     value: 'json',
     window: { records: 20_000, bytes: 4 << 20 },
-    onSubscribed: () => showStatus('live'),
-    onError: () => showStatus('reconnecting'),
+    onSubscribed: showLive,
+    onError: () => showTrouble('reconnecting'),
   });
+  let shownAt = 0;
   try {
     for await (const { value } of records) {
+      if (Date.now() - shownAt > PERIOD_MS) {
+        shownAt = Date.now();
+        showLive();
+      }
       if (value) onValue(value);
     }
   } catch (error) {
-    showStatus(error.code === 'UNAUTHORIZED' ? 'This link is not valid.' : error.message);
+    showTrouble(error.code === 'UNAUTHORIZED' ? 'This link is not valid.' : error.message);
   }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { findings, lastCheck, redundancy } from '../../main/resources/io/sluice/http/web/console/findings.js';
+import { damageOf, findings, lastCheck, redundancy } from '../../main/resources/io/sluice/http/web/console/findings.js';
 
 /** The findings for a healthy cluster of one node, but for these answers. @param {any} facts */
 const found = (facts) => findings({ cluster: { controller: 1 }, nodes: [{ node: 1, live: true }], ...facts })
@@ -154,4 +154,12 @@ test('notes say what would not survive the loss of a node', () => {
   assert.match(notes([1, 2, 3], 0, [true, false, true]), /voter 1 or 3 is lost. Start the others/);
   const three = [1, 2, 3].map((node) => ({ node, live: true }));
   assert.match(redundancy({ voters: [1, 2, 3], topicsNeedingAllReplicas: 2 }, three)[0], /^Writes to 2 topics stop/);
+});
+
+test('a topic names its own damaged ranges', () => {
+  const damage = ['orders', 'other'].map((topic) => ({ topic, partition: 1, firstOffset: 5, lastOffset: 9 }));
+  const scrub = { nodes: [{ node: 2, damage }] };
+
+  assert.equal(damageOf(scrub, 'orders'), 'Damaged: partition 1 on node 2, offsets 5-9.');
+  assert.equal(damageOf(scrub, 'intact'), '');
 });

@@ -18,7 +18,7 @@ const press = (/** @type {any} */ page, /** @type {string} */ name) => page.getB
 async function fill() {
   await rest('POST', '/v1/topics/orders/records', ['old', 'newer', 'newest'].map((value) => ({ key: 'k', value, partition: 1 })));
   await rest('POST', '/v1/topics/ledger/records', [{ value: 'held back', partition: 1 }]);
-  // the last hour has 400 records of each partition, so a page of 500 shows both and still has holes
+  // the last hour has 400 records of each partition, so a page of 500 must merge them
   const sent = (/** @type {number} */ i) => Date.now() - (i < 400 ? 7_200_000 : 60_000) + i * 10;
   await rest('POST', '/v1/topics/emails/records', Array.from({ length: 1200 }, (_, i) => ({ value: `mail ${i}`, partition: i % 2, timestamp: sent(i) })));
   await eventually(() => rest('POST', '/v1/groups/reports/offsets', { topic: 'orders', to: 'earliest' }));
@@ -94,12 +94,18 @@ async function records(/** @type {any} */ page) {
     await shows(page.locator('.record td:last-child'), ['held back', 'not committed']);
     assert.ok(await page.getByLabel('read_uncommitted').isChecked());
   });
-  await check('a page with holes says so, and a page of one partition has none', async () => {
+  await check('pages from a time on have the earliest records of all partitions', async () => {
     await go(page, '#/topics/emails/records');
     await heading(page, 'emails');
     await page.getByLabel('Start at').selectOption('hour');
     const note = page.getByText('partitions are read in turn');
-    assert.match(await told(note), /^This page is complete only up to /);
+    const values = page.locator('.record td:last-child');
+    const mails = (/** @type {number} */ from, /** @type {number} */ length) => Array.from({ length }, (_, i) => `mail ${from + i}`);
+    await page.getByText('paused: the page is full').waitFor();
+    await shows(values, mails(400, 500));
+    assert.ok(await note.isHidden());
+    await press(page, 'Next 500 records');
+    await shows(values, mails(900, 300));
     await page.getByLabel('Partition').selectOption('1');
     await page.getByLabel('Start at').selectOption('earliest');
     await page.getByText('paused: the page is full').waitFor();

@@ -21,17 +21,28 @@ async function clients(page) {
     await button('Next').click();
     await shows(['truck/199', 'truck/200']);
   });
-  await check('a search starts at the first page, and an id stays text', async () => {
+  const filters = async (/** @type {string[]} */ expected) => {
+    await button('Filters').click();
+    await eventually(async () => assert.deepStrictEqual(await page.locator('dialog li').allInnerTexts(), expected));
+    await button('Close').click();
+  };
+  await check('a search finds any part of an id, and an offline session shows its filters', async () => {
+    await page.getByRole('searchbox').fill('CK/137');
+    await shows(['truck/137']);
+    await filters(['orders/137']);
+  });
+  await check('an id stays text, and a clean session shows its filters', async () => {
     await page.getByRole('searchbox').fill('<img');
     await shows([MARKUP]);
     assert.strictEqual(await page.locator('main img').count(), 0);
+    await filters(['<b>/#', 'alerts/+']);
   });
   await check('a session ends after a confirmation', async () => {
     await button('End session…').click();
     await page.locator('dialog', { hasText: MARKUP }).waitFor();
     await button('End session').click();
     await page.getByText('101 sessions: 0 connected, 101 offline.').waitFor();
-    await page.getByText('No client id begins with "<img".').waitFor();
+    await page.getByText('No client id contains "<img".').waitFor();
   });
 }
 

@@ -100,7 +100,7 @@ public sealed interface ShareRequest<R extends ShareResponse> {
     record Describe(ShareKey key) implements ShareRequest<ShareResponse.Described> {
         @Override
         public ShareResponse.Described failed(ErrorCode error, String message) {
-            return new ShareResponse.Described(error, message, -1, -1, -1, 0, 0, ShareResponse.Delays.NONE);
+            return new ShareResponse.Described(error, message, -1, -1, -1, 0, 0, ShareResponse.Delays.NONE, List.of());
         }
     }
 }

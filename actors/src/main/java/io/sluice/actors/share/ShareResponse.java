@@ -40,6 +40,7 @@ public sealed interface ShareResponse {
      * @param lag the records that are not finished, including the acquired and the failed ones; -1 if unknown
      * @param acquired the records in delivery
      * @param failed the records that wait for another delivery, or for the dead-letter topic
+     * @param retries the first offsets that wait for another delivery; empty while the partition is not in use
      */
     record Described(
             ErrorCode error,
@@ -49,7 +50,8 @@ public sealed interface ShareResponse {
             long lag,
             long acquired,
             long failed,
-            Delays delays)
+            Delays delays,
+            List<Long> retries)
             implements ShareResponse {}
 
     /**

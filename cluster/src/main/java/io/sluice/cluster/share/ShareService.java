@@ -27,7 +27,7 @@ import java.util.function.Consumer;
  *   2 Acknowledge  uuid owner, list of (i64 first, i64 last, i8 type, i64 delayMs)
  *   3 Release      uuid owner, i8 unused
  *   4 Verify
- *   5 Describe                                                            i64 start, i32 leaderEpoch, i64 lag, i64 acquired, i64 failed, delays
+ *   5 Describe                                                            i64 start, i32 leaderEpoch, i64 lag, i64 acquired, i64 failed, delays, list of i64 retry
  *   6 Undo         uuid owner, list of range
  *   7 Redrive      i64 offset, i32 redrives, i8 validateOnly              i8 duplicate
  *
@@ -150,6 +150,7 @@ record ShareService(SharePartitions partitions) implements RelayedService<ShareR
 
             out.i64(delays.records()).i64(delays.nextDueMs()).i8(delays.windowFull() ? 1 : 0);
             out.i64(delays.finished()).i64(delays.firstAvailable());
+            out.list(described.retries(), ByteWriter::i64);
         }
         return out.toBytes();
     }
@@ -167,7 +168,15 @@ record ShareService(SharePartitions partitions) implements RelayedService<ShareR
             }
             return request instanceof ShareRequest.Describe
                     ? new ShareResponse.Described(
-                            error, message, in.i64(), in.i32(), in.i64(), in.i64(), in.i64(), readDelays(in))
+                            error,
+                            message,
+                            in.i64(),
+                            in.i32(),
+                            in.i64(),
+                            in.i64(),
+                            in.i64(),
+                            readDelays(in),
+                            in.list(ByteReader::i64))
                     : new ShareResponse.Done(error, message);
         });
     }

@@ -110,9 +110,10 @@ class ShareMessagesTest {
                 service,
                 new ShareRequest.Describe(KEY),
                 new ShareResponse.Described(
-                        ErrorCode.NONE, null, 1, 2, 3, 4, 5, new ShareResponse.Delays(6, 7, true, 8, 9)),
+                        ErrorCode.NONE, null, 1, 2, 3, 4, 5, new ShareResponse.Delays(6, 7, true, 8, 9), List.of(10L)),
                 "0000 ffffffff 0000000000000001 00000002 0000000000000003 0000000000000004 0000000000000005"
-                        + " 0000000000000006 0000000000000007 01 0000000000000008 0000000000000009");
+                        + " 0000000000000006 0000000000000007 01 0000000000000008 0000000000000009"
+                        + " 00000001 000000000000000a");
     }
 
     @Test

@@ -75,6 +75,11 @@ public final class MqttService implements Service.Instance {
         if (request instanceof SessionRequest.Evict evict) {
             connections.evict(evict.owner(), evict.reasonCode());
             reply.accept(SessionResponse.Done.INSTANCE);
+        } else if (request instanceof SessionRequest.LiveFilters live) {
+            connections
+                    .filters(live.clientId())
+                    .thenAccept(filters -> reply.accept(filters.<SessionResponse>map(SessionResponse.Listed::new)
+                            .orElse(SessionResponse.Done.INSTANCE)));
         } else {
             coordinators.submit(request, reply);
         }

@@ -150,6 +150,9 @@ final class QueueDescriptions {
                 .put("inDelivery", state.acquired())
                 .put("failed", state.failed())
                 .put("delayed", delays.records());
+        if (!state.retries().isEmpty()) {
+            state.retries().forEach(partition.putArray("retries")::add);
+        }
         return delays.records() == 0
                 ? partition
                 : partition.put("nextDue", delays.nextDueMs()).put("windowFull", delays.windowFull());

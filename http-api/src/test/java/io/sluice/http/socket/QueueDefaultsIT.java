@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.http.testing.Web;
+import java.net.http.HttpRequest;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -67,6 +68,26 @@ class QueueDefaultsIT {
 
         assertThat(NODE.lease("outage", 1).at("/0/count").asInt()).isEqualTo(2);
         assertThat(System.currentTimeMillis() - beforeMs).isGreaterThanOrEqualTo(1_000);
+    }
+
+    @Test
+    void aDelayThatOutlastsAChosenRetentionIsRefused() throws Exception {
+        create("brief", 1);
+        NODE.produce("brief", 1);
+        String configs = "{\"configs\":{\"retention.ms\":3600000}}";
+        Web.json(
+                NODE.web.send(NODE.request("root", "/v1/topics/brief")
+                        .header("Content-Type", "application/json")
+                        .method("PATCH", HttpRequest.BodyPublishers.ofString(configs))),
+                200);
+        String ack = "{'lease':" + NODE.lease("brief", 1).at("/0/lease")
+                + ",'topic':'brief','partition':0,'release':[[0,0]],'delay':";
+
+        JsonNode refusal = Web.problem(NODE.post("root", "/v1/queues/brief/acks", ack + "3600000}"), 400, "bad-body");
+
+        assertThat(refusal.toString()).contains("retention.ms");
+        NODE.post("/v1/queues/brief/acks", ack + "60000}");
+        assertThat(NODE.get("/v1/queues/brief").at("/partitions/0/retries")).hasToString("[0]");
     }
 
     @Test

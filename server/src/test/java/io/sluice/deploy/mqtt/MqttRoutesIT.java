@@ -58,7 +58,7 @@ class MqttRoutesIT {
         broker.broker()
                 .node()
                 .service(Clients.class)
-                .list("", "", 1)
+                .list("", "", "", 1)
                 .toCompletableFuture()
                 .get();
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrap()))) {

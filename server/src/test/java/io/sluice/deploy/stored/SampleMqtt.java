@@ -108,7 +108,8 @@ public record SampleMqtt(String name) {
         connectDevice(broker).close();
         Clients clients = broker.broker().node().service(Clients.class);
         await("the end of all connections")
-                .until(() -> clients.list("", "", 1).toCompletableFuture().get().connected() == 0);
+                .until(() ->
+                        clients.list("", "", "", 1).toCompletableFuture().get().connected() == 0);
         publishWaiting(broker);
     }
 

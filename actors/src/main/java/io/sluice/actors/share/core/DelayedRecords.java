@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 
 /** The records that wait for their due time, by that time and by offset. */
 final class DelayedRecords {
@@ -22,6 +23,10 @@ final class DelayedRecords {
 
     long memoryBytes() {
         return (long) byOffset.size() * RANGE_BYTES;
+    }
+
+    LongStream offsets() {
+        return byOffset.stream().flatMapToLong(range -> LongStream.rangeClosed(range.first(), range.last()));
     }
 
     long nextDueMs() {

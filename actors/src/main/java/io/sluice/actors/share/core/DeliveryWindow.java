@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * The records of a share partition from its start offset on. Not thread-safe.
@@ -41,6 +43,8 @@ public final class DeliveryWindow {
 
     /** A record is a {@link Suspect} after so many lost locks, and after one if it has only one attempt left. */
     private static final int SUSPICIOUS_LOSSES = 2;
+
+    private static final int RETRIES_NAMED = 20;
 
     /** The round of the deleted records, which share one range in this way. */
     private static final int DELETED = Integer.MAX_VALUE;
@@ -118,6 +122,21 @@ public final class DeliveryWindow {
                         firstAvailable(0) == NONE,
                         stored.finished(),
                         available.atOrAfter(0).first());
+    }
+
+    /** The first offsets that wait for another delivery, due or not. */
+    public List<Long> retries() {
+        LongStream due = Stream.iterate(
+                        available.atOrAfter(0),
+                        run -> run.last() < LAST_OFFSET,
+                        run -> available.atOrAfter(run.last() + 1))
+                .filter(run -> run.value() > 0)
+                .flatMapToLong(run -> LongStream.rangeClosed(run.first(), run.last()));
+        return LongStream.concat(due.limit(RETRIES_NAMED), delayed.offsets().limit(RETRIES_NAMED))
+                .sorted()
+                .limit(RETRIES_NAMED)
+                .boxed()
+                .toList();
     }
 
     /** How long it is until the next delayed record is due. */

@@ -220,8 +220,8 @@ final class SharePartition extends AbstractOnMessageBehavior<SharePartition.Comm
 
     void describe(Consumer<ShareResponse> reply) {
         Progress.Summary summary = window.summary(partition.view().logStartOffset());
-        reply.accept(
-                SharePartitions.described(partition, window.config(), summary, window.acquired(), window.delays()));
+        reply.accept(SharePartitions.described(
+                partition, window.config(), summary, window.acquired(), window.delays(), window.retries()));
     }
 
     /** A fetch that follows the reply must see the records that the request has made available. */

@@ -15,6 +15,7 @@ import io.sluice.actors.share.core.Holdings;
 import io.sluice.actors.share.core.Progress;
 import io.sluice.actors.share.state.StateRequest;
 import io.sluice.log.ErrorCode;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -204,7 +205,7 @@ public final class SharePartitions {
                                 share -> share.describe(reply),
                                 (error, message) -> reply.accept(request.failed(error, message))));
             } else {
-                reply.accept(described(partition, config(key.group()), stored.summary(), 0, Delays.NONE));
+                reply.accept(described(partition, config(key.group()), stored.summary(), 0, Delays.NONE, List.of()));
             }
         });
     }
@@ -214,7 +215,12 @@ public final class SharePartitions {
     }
 
     static ShareResponse.Described described(
-            PartitionHandle partition, ShareConfig config, Progress.Summary summary, long acquired, Delays delays) {
+            PartitionHandle partition,
+            ShareConfig config,
+            Progress.Summary summary,
+            long acquired,
+            Delays delays,
+            List<Long> retries) {
         long lag = summary.lag(config.endOf(partition.view()));
         return new ShareResponse.Described(
                 ErrorCode.NONE,
@@ -224,6 +230,7 @@ public final class SharePartitions {
                 lag,
                 acquired,
                 summary.failed(),
-                delays);
+                delays,
+                retries);
     }
 }

@@ -417,6 +417,7 @@ class DeliveryWindowTest {
 
         assertThat(stored.startOffset()).isEqualTo(3);
         assertThat(window.delays()).isEqualTo(new Delays(2, BEGIN_MS + 900, false, 0, 5));
+        assertThat(window.retries()).containsExactly(3L, 4L);
     }
 
     @Test

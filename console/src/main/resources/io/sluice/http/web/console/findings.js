@@ -110,6 +110,17 @@ function damage({ scrub, nodes: all, late }) {
   ];
 }
 
+/** A sentence about the damaged ranges of one topic; empty if it has none. @param {any} scrub @param {string} topic */
+export function damageOf(scrub, topic) {
+  /** @type {string[]} */
+  const ranges = (scrub?.nodes ?? []).flatMap((/** @type {any} */ { node, damage: all }) => all
+    .filter((/** @type {any} */ range) => range.topic === topic)
+    .map((/** @type {any} */ range) =>
+      `partition ${range.partition} on node ${node}, offsets ${range.firstOffset}-${range.lastOffset}`));
+  const more = ranges.length > NAMED_MAX ? `, and ${ranges.length - NAMED_MAX} more` : '';
+  return ranges.length ? `Damaged: ${ranges.slice(0, NAMED_MAX).join('; ')}${more}.` : '';
+}
+
 /**
  * What would not survive the loss of a node. These notes are no findings, because such a cluster can be healthy.
  * @param {{ voters?: number[], singleReplicaTopics?: number, topicsNeedingAllReplicas?: number }} cluster

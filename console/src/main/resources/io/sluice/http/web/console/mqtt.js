@@ -2,7 +2,7 @@
 /** The MQTT sessions of the cluster. They are paged by client id, because a fleet may have a million. */
 import { call, withQuery } from './api.js';
 import { TABS } from './cluster.js';
-import { announce, h, mark, say, Table, tabsOf } from './dom.js';
+import { announce, dialog, h, mark, say, Table, tabsOf } from './dom.js';
 import { count, plural, seconds } from './format.js';
 import { asked, failureLine, rowButtons } from './forms.js';
 import { searchBox } from './list.js';
@@ -23,18 +23,18 @@ const PATH = 'v1/mqtt/clients';
 
 /** @param {URLSearchParams} address */
 export function mqttClients(address) {
-  let prefix = address.get('prefix') ?? '';
+  let text = address.get('search') ?? '';
   /** @type {Page | undefined} */
   let page;
   const pager = new Pager();
   const failure = failureLine();
   const note = h('p', { class: 'note' });
-  const search = searchBox('MQTT clients by the start of their id', (text) => {
-    prefix = text;
-    rewrite(inside, withQuery('#/mqtt', { prefix }));
+  const search = searchBox('MQTT clients by their id', (typed) => {
+    text = typed;
+    rewrite(inside, withQuery('#/mqtt', { search: text }));
     pager.restart();
-  }, 'Start of the client id');
-  search.value = prefix;
+  }, 'Part of the client id');
+  search.value = text;
   const howToStart = h('div', null,
     h('p', null, 'No MQTT client has a session. To accept clients, start a node with an MQTT port:'),
     h('p', null, h('code', null, 'sluice start --mqtt 127.0.0.1:1883')),
@@ -44,7 +44,7 @@ export function mqttClients(address) {
     key: (client) => client.clientId,
     caption: 'MQTT clients',
     stacked: true,
-    empty: () => (prefix && page.total ? `No client id begins with "${prefix}".` : howToStart),
+    empty: () => (text && page.total ? `No client id contains "${text}".` : howToStart),
   });
   const refusal = h('p', { class: 'info', hidden: true }, 'You need the right DESCRIBE on the cluster to see this.');
   const inside = h('div', { hidden: true }, h('div', { class: 'line' }, note, search),
@@ -55,7 +55,7 @@ export function mqttClients(address) {
     refusal.hidden = may('DESCRIBE', samples.session);
     inside.hidden = !refusal.hidden;
     if (inside.hidden) return;
-    const { value, error } = samples.read(withQuery(PATH, { prefix, after: pager.cursor }));
+    const { value, error } = samples.read(withQuery(PATH, { search: text, after: pager.cursor }));
     failure.tell(error);
     table.element.hidden = Boolean(error) && !page;
     if (!value) return;
@@ -98,7 +98,8 @@ const columns = (now) => [
   },
   {
     title: 'Actions',
-    cell: (_, before) => (may('ALTER', samples.session) ? rowButtons(before, { 'End session…': endSession }) : ''),
+    cell: (_, before) => rowButtons(before,
+      { Filters: showFilters, ...(may('ALTER', samples.session) && { 'End session…': endSession }) }),
   },
 ];
 
@@ -108,6 +109,22 @@ function stateOf({ connected, since, waiting }, before, now) {
   const element = say(before ?? h('span'), `${connected ? 'connected' : 'offline'} for ${age}`);
   mark(element, 'data-tag', waiting && 'messages wait');
   return element;
+}
+
+/** @param {Client} client */
+async function showFilters({ clientId }) {
+  const note = h('p', { class: 'named' }, 'Asking its node…');
+  const list = h('ul', { class: 'mono' });
+  const close = h('button', { type: 'button', onclick: () => box.close() }, 'Close');
+  const box = dialog('Filters', note, list, h('div', { class: 'buttons' }, close));
+  try {
+    const { total, filters } = await call('GET', withQuery('v1/mqtt/filters', { id: clientId }));
+    const shown = total > filters.length ? ` These are the first ${count(filters.length)}.` : '';
+    say(note, `The client "${clientId}" has ${plural(total, 'subscription')}.${shown}`);
+    list.append(...filters.map((/** @type {string} */ filter) => h('li', null, filter)));
+  } catch (error) {
+    say(note, error.message);
+  }
 }
 
 /** @param {Client} client */

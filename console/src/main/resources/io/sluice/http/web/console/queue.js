@@ -23,6 +23,12 @@ const IMPORTANT = ['share.auto.offset.reset', 'share.delivery.count.limit', 'sha
   'share.retry.backoff.ms', 'share.retry.backoff.max.ms',
   'errors.deadletterqueue.topic.name', 'errors.deadletterqueue.copy.record.enable'];
 
+const RETRIES_MAX = 100;
+
+/** @param {any[]} job its topic, partition and offset, or only a text */
+const retryLink = ([topic, partition, offset]) => (offset === undefined ? h('span', null, topic)
+  : h('a', { href: `#/topics/${encodeURIComponent(topic)}/records/${partition}/${offset}` }, `${topic}-${partition}, offset ${offset}`));
+
 function partitionTable() {
   return new Table([
     { title: 'Topic', sort: (row) => row.topic, cell: (row, before) => link(before, `#/topics/${encodeURIComponent(row.topic)}`, row.topic) },
@@ -47,11 +53,13 @@ export function queue(/** @type {string} */ name) {
   const plotted = FIGURES.slice(0, 2).map(([key, title]) => ({ key, title, series: samples.series(`${key} ${name}`) }));
   const plots = plotted.map(({ title, series }) => new Plot(title, series, RECORDS));
   const partitions = partitionTable();
+  const retryLinks = h('p', { class: 'chips' });
+  const retries = h('section', { hidden: true }, h('h2', null, 'Jobs that wait for a retry'), retryLinks);
   const members = memberTable();
   const letters = deadLetters(name);
   const remove = h('button', { type: 'button', class: 'danger', onclick: () => deleteGroup(name) }, 'Delete group…');
   const configs = h('section', { hidden: true });
-  const inside = h('div', { hidden: true }, full, facts, h('div', { class: 'plots' }, plots.map((plot) => plot.element)), h('section', null, h('h2', null, 'Partitions'), partitions.element), letters.element,
+  const inside = h('div', { hidden: true }, full, facts, h('div', { class: 'plots' }, plots.map((plot) => plot.element)), h('section', null, h('h2', null, 'Partitions'), partitions.element), retries, letters.element,
     h('section', null, h('div', { class: 'line' }, h('h2', null, 'Members'), remove), members.element, h('p', { class: 'note' }, 'The HTTP and WebSocket workers of a node count as one member.')), configs);
   let asking = false;
 
@@ -69,6 +77,11 @@ export function queue(/** @type {string} */ name) {
     plotted.forEach(({ key, series }) => series.add(Date.now(), atLeast ? null : state[key]));
     plots.forEach((plot) => plot.update());
     partitions.update(state.partitions);
+    const jobs = state.partitions.flatMap((/** @type {any} */ { topic, partition, retries: offsets = [] }) =>
+      offsets.map((/** @type {number} */ offset) => [topic, partition, offset])).slice(0, RETRIES_MAX);
+    const more = jobs.length < state.failed ? [[`and ${count(state.failed - jobs.length)} more`]] : [];
+    renew(retryLinks, [...jobs, ...more], retryLink);
+    retries.hidden = !jobs.length;
     remove.disabled = state.members > 0;
     letters.update(state.deadLetterTopic);
     configs.hidden = !state.configs;

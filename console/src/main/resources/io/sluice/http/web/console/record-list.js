@@ -9,7 +9,7 @@ import { gapRow, recordRow } from './record-row.js';
 
 export const SHOWN_MAX = 500;
 /** So that a few hundred large records do not fill the browser's memory. */
-const BYTES_MAX = 32 << 20;
+export const BYTES_MAX = 32 << 20;
 
 /** A table of records, the newest or the oldest first. It is drawn once a frame, so a fast topic costs no more than a slow one. */
 export class RecordList {
@@ -82,6 +82,12 @@ export class RecordList {
     this.#draw();
   }
 
+  /** Other records take the place of the live ones. Gaps stay. @param {TopicRecord[]} records */
+  replace(records) {
+    this.#live = [...records, ...this.#live.filter((entry) => 'gap' in entry)];
+    this.#draw();
+  }
+
   get isFull() {
     return this.#live.length >= SHOWN_MAX || this.#bytes >= BYTES_MAX;
   }
@@ -101,8 +107,9 @@ export class RecordList {
     /** @type {HTMLElement | null} */ (this.#body.querySelector('[aria-selected]'))?.focus();
   }
 
-  /** Only the newest stay. */
+  /** Only the newest stay. A page that is read forward ends when it is full. */
   #trim() {
+    if (!this.#newestFirst) return;
     const all = [...this.#past, ...this.#live];
     let first = all.length;
     this.#bytes = 0;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /** The rows of one statement. Those of a live table change in place. */
 import { h, mark, say, Table } from './dom.js';
-import { count, plural } from './format.js';
+import { count, plural, time } from './format.js';
 import { isNumber } from './sql-text.js';
 
 /** @typedef {import('./sql-text.js').Column} Column */
@@ -13,6 +13,9 @@ const CHARACTERS_MAX = 500;
 const DRAW_MS = 150;
 const FLASH_MS = 900;
 const calm = matchMedia('(prefers-reduced-motion: reduce)');
+
+/** These have milliseconds since 1970. @param {Column} column */
+const isTime = ({ name, type }) => type === 'BIGINT' && /^(WINDOWSTART|WINDOWEND|ROWTIME)$/.test(name);
 
 function shown(/** @type {unknown} */ value) {
   const text = typeof value === 'object' ? JSON.stringify(value) : String(value);
@@ -35,13 +38,14 @@ export class Result {
   constructor(columns, kind) {
     this.#kind = kind;
     this.#max = Math.min(ROWS_MAX, Math.floor(CELLS_MAX / columns.length));
-    this.#barred = kind === 'table' && isNumber(columns.at(-1)) && !columns.at(-1).key ? columns.length - 1 : -1;
+    this.#barred = kind === 'table' && isNumber(columns.at(-1)) && !columns.at(-1).key && !isTime(columns.at(-1)) ? columns.length - 1 : -1;
     this.#table = new Table(columns.map((column, i) => ({
       title: column.name,
       hint: column.type,
       kind: isNumber(column) ? `number${i === this.#barred ? ' barred' : ''}` : 'text',
       sort: (/** @type {Row} */ row) => (isNumber(column) ? Number(row.values[i]) : shown(row.values[i])),
-      cell: (/** @type {Row} */ row, /** @type {HTMLElement} */ before) => this.#cell(row.values[i], i, before),
+      cell: (/** @type {Row} */ row, /** @type {HTMLElement} */ before) =>
+        this.#cell(isTime(column) && row.values[i] !== null ? time(Number(row.values[i])) : row.values[i], i, before),
     })), { key: (row) => row.key, caption: 'Result', empty: () => (this.#hasEnded || kind === 'fixed' ? 'No rows.' : 'Waiting for records…') });
     this.element = h('section', { class: 'result' }, h('p', { class: 'line' }, this.#state, this.#note), this.#table.element);
     this.#draw();

@@ -3,12 +3,13 @@ import { subscribe } from '../sluice.js';
 import { get, topicPath } from './api.js';
 import { encodingToRead, ExactSocket, fromSocket } from './decoded.js';
 import { h, mark, say } from './dom.js';
+import { Earliest } from './earliest.js';
 import { count, plural, rate } from './format.js';
 import { between } from './lag.js';
 import { rewrite } from './navigation.js';
 import { Newest } from './newest.js';
 import { HOUR_MS, RecordForm } from './record-form.js';
-import { RecordList, SHOWN_MAX } from './record-list.js';
+import { BYTES_MAX, RecordList, SHOWN_MAX } from './record-list.js';
 import { inspector } from './record.js';
 import { samples } from './samples.js';
 import { copyRecords, downloadRecords } from './save.js';
@@ -18,6 +19,9 @@ import { behindTransactions, holes } from './unread.js';
 const NEWEST = 50;
 const WINDOW = { records: 500, bytes: 4 << 20 };
 const RATE_MS = 1_000;
+/** After so many records a page is shown, even if another partition may still have earlier ones. */
+const COMPARED_MAX = 100_000;
+const COMPARED_AT_ONCE = 100;
 /** More partitions are counted, not named. */
 const NAMED_MAX = 5;
 
@@ -55,6 +59,8 @@ class Tail {
   #full = false;
   /** The next offset of each partition behind the full page. @type {Record<string, number>} */
   #behindPage = {};
+  /** The page that is being read forward from all partitions. @type {Earliest | undefined} */
+  #earliest;
   #resume = () => {};
   /** Records since the start. */
   #read = 0;
@@ -185,6 +191,7 @@ class Tail {
     const filter = this.#query || undefined;
     const isolation = this.#form.uncommitted.checked ? 'read_uncommitted' : 'read_committed';
     let isFirst = this.#form.from.value === 'newest';
+    this.#beginPage();
     const subscription = this.#subscription = subscribe(new URL('v1/subscribe', location.href).href, {
       topics: [partition === '' ? this.#name : { topic: this.#name, partitions: [Number(partition)] }],
       from, filter, isolation, policy: this.#form.policy.value, key: this.#encoding, value: this.#encoding, WebSocket: ExactSocket, window: WINDOW,
@@ -213,8 +220,11 @@ class Tail {
         if (this.#paused) await new Promise((resolve) => (this.#resume = () => resolve(undefined)));
         if (this.#subscription !== subscription) return;
         this.#read++;
-        this.#list.add(fromSocket(record));
-        if (!this.#form.isLive && this.#list.isFull) this.#fill();
+        const entry = fromSocket(record);
+        const wasFull = this.#earliest && this.#list.isFull;
+        this.#earliest?.add(entry);
+        if (!wasFull) this.#list.add(entry);
+        if (!wasFull || this.#read % COMPARED_AT_ONCE === 0) this.#fill();
         if (this.#full || !this.#empty.hidden) this.#show();
       }
     } catch (error) {
@@ -222,9 +232,38 @@ class Tail {
     }
   }
 
+  #beginPage() {
+    const isMerged = !this.#form.isLive && this.#form.partition.value === '';
+    this.#earliest = isMerged ? new Earliest(SHOWN_MAX, BYTES_MAX) : undefined;
+  }
+
+  /** Ends a page that is read forward once it is full, and no partition can have earlier records. */
   #fill() {
-    this.#paused = this.#full = true;
+    if (this.#form.isLive || this.#full || !this.#subscription || !this.#list.isFull) return;
     this.#behindPage = this.#subscription.positions[this.#name];
+    if (this.#earliest) {
+      const isUndecided = !this.#partitions.length || this.#undecided().length > 0;
+      if (isUndecided && this.#earliest.read < COMPARED_MAX) return;
+      this.#list.replace(this.#earliest.records);
+    }
+    this.#paused = this.#full = true;
+  }
+
+  /** The partitions whose further records may be earlier than those of the page. */
+  #undecided() {
+    const end = this.#form.uncommitted.checked ? 'highWatermark' : 'lastStable';
+    const unfinished = this.#partitions
+      .filter(({ partition, offsets }) => offsets && (this.#behindPage[partition] ?? 0) < offsets[end]);
+    return this.#earliest?.undecided(unfinished.map(({ partition }) => partition)) ?? [];
+  }
+
+  /** The records that the last page had no room for are read again. */
+  #turnPage() {
+    this.#list.clear(false);
+    this.#note.hidden = true;
+    if (!this.#earliest) return;
+    this.#subscription.close();
+    this.#follow({ offsets: { [this.#name]: { ...this.#behindPage, ...this.#earliest.cuts } }, otherwise: 'earliest' });
   }
 
   /** @param {string} text */
@@ -274,10 +313,7 @@ class Tail {
     if (!this.#subscription) return;
     this.#paused = !this.#paused;
     if (!this.#paused) {
-      if (this.#full) {
-        this.#list.clear(false);
-        this.#note.hidden = true;
-      }
+      if (this.#full) this.#turnPage();
       this.#full = false;
       this.#resume();
     }
@@ -292,6 +328,7 @@ class Tail {
     this.#skipped = 0;
     if (this.#full) this.#toggle();
     else this.#list.clear(this.#form.isLive);
+    this.#beginPage();
     this.#show();
   }
 
@@ -314,9 +351,8 @@ class Tail {
     const held = this.#form.uncommitted.checked ? null : behindTransactions(chosen);
     this.#transactions.hidden = !held;
     say(this.#held, held ?? '');
-    const end = this.#form.uncommitted.checked ? 'highWatermark' : 'lastStable';
-    const unfinished = chosen.filter(({ partition, offsets }) => !offsets || (this.#behindPage[partition] ?? 0) < offsets[end]);
-    const missing = this.#full ? holes(this.#list.records, unfinished.map(({ partition }) => partition)) : null;
+    const silent = chosen.filter(({ offsets }) => !offsets).map(({ partition }) => partition);
+    const missing = this.#full ? holes(this.#list.records, [...this.#undecided(), ...silent]) : null;
     say(this.#holes, missing ?? '').hidden = !missing;
   }
 
@@ -333,6 +369,9 @@ class Tail {
     const now = performance.now();
     this.#rate = ((this.#read - this.#since.read) * 1_000) / (now - this.#since.at);
     this.#since = { at: now, read: this.#read };
+    const wasFull = this.#full;
+    this.#fill();
+    if (this.#full !== wasFull) this.#show();
     this.#report();
   }
 

@@ -2,6 +2,7 @@
 /** One topic: a head, and tabs for what can be seen and done. */
 import { plural, rate } from './format.js';
 import { h, mark, renew, say } from './dom.js';
+import { damageOf } from './findings.js';
 import { failureLine } from './forms.js';
 import { isShown, mapLink } from './navigation.js';
 import { may, notFound } from './rights.js';
@@ -35,6 +36,8 @@ export function topic(name, view, tab, ...rest) {
   const base = `#/topics/${encodeURIComponent(name)}`;
   const gone = h('p', { class: 'info', hidden: true });
   const failure = failureLine();
+  const ranges = h('span');
+  const damage = h('p', { class: 'problem', hidden: true }, ranges, ' ', h('a', { href: '#/' }, 'What to do'));
   const sql = h('a', { href: `#/sql/${encodeURIComponent(name)}`, hidden: true }, 'Query with SQL');
   const tabs = TABS.map(([id, text]) => h('a', { href: `${base}/${id}`, 'aria-current': id === chosen && 'page' }, text));
   return {
@@ -44,11 +47,13 @@ export function topic(name, view, tab, ...rest) {
       h('p', { class: 'crumbs' }, h('a', { href: '#/topics' }, 'Topics'), ' /'),
       h('div', { class: 'line' }, h('h1', { class: 'mono' }, name), h('div', { class: 'line' }, facts, mapLink('topic', name), sql)), schemas,
       h('nav', { class: 'tabs', 'aria-label': 'Topic' }, tabs),
-      failure.element, gone, inside.element),
+      failure.element, damage, gone, inside.element),
     update() {
       if (!samples.cluster) return;
       const { value: entry, error } = samples.topic(name);
       failure.tell(error);
+      const scrub = may('DESCRIBE', samples.session) ? samples.read('v1/scrub').value : undefined;
+      damage.hidden = !say(ranges, damageOf(scrub, name)).textContent;
       const allowed = (rights) => rights.some((right) => may(right, entry));
       if (entry && !chosen && isShown(gone)) location.replace(`${base}/${may('READ', entry) ? 'records' : 'partitions'}`);
       TABS.forEach(([, , , ...rights], i) => (tabs[i].hidden = !allowed(rights)));

@@ -11,6 +11,7 @@ import io.sluice.mqtt.feed.StoredMessage;
 import io.sluice.mqtt.message.Message;
 import io.sluice.mqtt.message.Reason;
 import io.sluice.mqtt.route.Rights;
+import io.sluice.mqtt.session.Clients;
 import io.sluice.mqtt.session.Owner;
 import io.sluice.mqtt.session.SessionRequest;
 import io.sluice.mqtt.session.SessionResponse;
@@ -18,6 +19,7 @@ import io.sluice.mqtt.session.Will;
 import io.sluice.mqtt.share.SharedSubscription;
 import io.sluice.mqtt.state.SessionState;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
@@ -191,6 +193,13 @@ public final class ClientSession implements Feed.Subscriber {
         if (delivery != null) {
             delivery.send();
         }
+    }
+
+    /** Empty unless this is the session of that client, and it is connected. */
+    public Optional<Clients.Filters> filtersIfOf(String id) {
+        return phase == Phase.CONNECTED && clientId.equals(id)
+                ? Optional.of(Clients.Filters.of(delivery.subscriptions().all()))
+                : Optional.empty();
     }
 
     /** The client has left. What it has sent before is still carried out. */

@@ -34,6 +34,7 @@ import io.sluice.mqtt.message.Reason;
 import io.sluice.mqtt.route.AclRights;
 import io.sluice.mqtt.route.Rights;
 import io.sluice.mqtt.session.Client;
+import io.sluice.mqtt.session.Clients;
 import io.sluice.mqtt.session.Owner;
 import io.sluice.mqtt.session.SessionRequest;
 import io.sluice.mqtt.session.Will;
@@ -42,6 +43,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -464,5 +466,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements TimedHand
         } else {
             holdBack(reason);
         }
+    }
+
+    Optional<Clients.Filters> filtersIfOf(String clientId) {
+        return session == null ? Optional.empty() : session.filtersIfOf(clientId);
     }
 }

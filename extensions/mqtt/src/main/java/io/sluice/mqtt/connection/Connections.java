@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoop;
 import io.netty.util.AttributeKey;
 import io.sluice.cluster.Node;
+import io.sluice.cluster.group.GroupLags;
 import io.sluice.cluster.security.UserText;
 import io.sluice.cluster.service.ServiceContext;
 import io.sluice.mqtt.MqttLimits;
@@ -15,12 +16,14 @@ import io.sluice.mqtt.feed.NodeFeed;
 import io.sluice.mqtt.feed.PartitionId;
 import io.sluice.mqtt.message.Reason;
 import io.sluice.mqtt.route.Routes;
+import io.sluice.mqtt.session.Clients;
 import io.sluice.mqtt.session.Owner;
 import io.sluice.mqtt.session.SessionCoordinators;
 import io.sluice.mqtt.share.SharedSubscriptions;
 import java.net.SocketAddress;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -112,6 +115,14 @@ public final class Connections {
     /** Closes a connection, unless it is gone. */
     public void evict(Owner owner, int reasonCode) {
         loops.values().forEach(loop -> loop.evict(owner, reasonCode));
+    }
+
+    /** Empty unless the client is connected to this node. */
+    public CompletionStage<Optional<Clients.Filters>> filters(String clientId) {
+        return GroupLags.all(loops.values().stream()
+                        .map(loop -> loop.filters(clientId))
+                        .toList())
+                .thenApply(all -> all.stream().flatMap(Optional::stream).findFirst());
     }
 
     /** Disconnects all clients. Completes when their sessions are saved, or when the node has stopped and cannot save them. */

@@ -4,12 +4,14 @@ package io.sluice.mqtt.connection;
 import io.netty.channel.EventLoop;
 import io.sluice.mqtt.client.NodeParts;
 import io.sluice.mqtt.message.Reason;
+import io.sluice.mqtt.session.Clients;
 import io.sluice.mqtt.session.Owner;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -95,6 +97,15 @@ final class LoopConnections {
                                 : "An administrator has ended the session."));
             }
         });
+    }
+
+    /** Any thread may call it. */
+    CompletableFuture<Optional<Clients.Filters>> filters(String clientId) {
+        return CompletableFuture.supplyAsync(
+                () -> connections.values().stream()
+                        .flatMap(connection -> connection.filtersIfOf(clientId).stream())
+                        .findFirst(),
+                parts.thread());
     }
 
     /** Any thread may call it. */

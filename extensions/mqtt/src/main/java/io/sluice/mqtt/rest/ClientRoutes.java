@@ -35,7 +35,9 @@ record ClientRoutes(Node node, InstantSource clock) implements Routes {
         Right alter = Right.onCluster(Operation.ALTER);
         return List.of(
                 Endpoint.of(HttpMethods.GET, PATH, Right.onCluster(Operation.DESCRIBE), this::list)
-                        .with("prefix", "after", "limit"),
+                        .with("prefix", "search", "after", "limit"),
+                Endpoint.of(HttpMethods.GET, "/v1/mqtt/filters", Right.onCluster(Operation.DESCRIBE), this::filters)
+                        .with("id"),
                 Endpoint.of(
                         HttpMethods.DELETE, PATH + "/{id}", alter, exchange -> remove(exchange, exchange.path("id"))),
                 // No path can hold the ids "." and "..", and some proxies decode an escaped slash.
@@ -48,12 +50,29 @@ record ClientRoutes(Node node, InstantSource clock) implements Routes {
         return node.service(Clients.class)
                 .list(
                         exchange.query("prefix").orElse(""),
+                        exchange.query("search").orElse(""),
                         exchange.query("after").orElse(""),
                         limit)
                 .exceptionally(failure -> {
                     throw unanswered(ProblemKind.NO_LEADER, "The MQTT clients can't be listed now", failure);
                 })
                 .thenApply(page -> Answers.json(describe(page)));
+    }
+
+    private CompletionStage<HttpResponse> filters(Exchange exchange) {
+        String id = queriedId(exchange);
+        return node.service(Clients.class)
+                .filters(id)
+                .exceptionally(failure -> {
+                    throw unanswered(ProblemKind.NO_LEADER, "The filters can't be listed now", failure);
+                })
+                .thenApply(found -> found.orElseThrow(() -> unknown(id)))
+                .thenApply(filters -> Answers.json(Map.of("total", filters.total(), "filters", filters.first())));
+    }
+
+    private static ProblemException unknown(String id) {
+        return Problem.of(ProblemKind.UNKNOWN_CLIENT, "There is no MQTT client " + Problem.quoted(id) + ".")
+                .asException();
     }
 
     private Map<String, Object> describe(Clients.Page page) {
@@ -98,8 +117,7 @@ record ClientRoutes(Node node, InstantSource clock) implements Routes {
                 exchange.caller().changed("may have ended the session of MQTT client " + UserText.quoted(id));
                 throw unanswered(ProblemKind.TIMED_OUT, "The session may or may not have ended", failure);
             } else if (!removed) {
-                throw Problem.of(ProblemKind.UNKNOWN_CLIENT, "There is no MQTT client " + Problem.quoted(id) + ".")
-                        .asException();
+                throw unknown(id);
             }
             exchange.caller().changed("ended the session of MQTT client " + UserText.quoted(id));
             return Answers.nothing(NO_CONTENT);

@@ -18,15 +18,18 @@ import io.sluice.mqtt.state.StateFields;
  *   1 Save         string clientId, owner, i64 version, state
  *   2 Disconnect   string clientId, owner, optional state, i64 expirySeconds, flag withWill
  *   3 Remove       string clientId
- *   4 Describe     i32 partition, string prefix, string after, i32 limit
+ *   4 Describe     i32 partition, string prefix, string search, string after, i32 limit
  *   5 Evict        owner, i32 reasonCode
  *   6 Confirm      string clientId, owner
+ *   7 StoredFilters  string clientId
+ *   8 LiveFilters  i32 node, string clientId
  *
  *   0 Done
  *   1 Accepted     flag sessionPresent, state, backlog
  *   2 Described    list of the fields of {@link ClientSummary}, i64 total, i64 connected, flag more
  *   3 Refused      i32 code, string text
  *   4 Failed       i16 error
+ *   5 Listed       list of string, i32 total
  * </pre>
  */
 final class SessionMessages {
@@ -52,6 +55,7 @@ final class SessionMessages {
             out.i8(4)
                     .i32(page.partition())
                     .string(page.prefix())
+                    .string(page.search())
                     .string(page.after())
                     .i32(page.limit());
         } else if (request instanceof SessionRequest.Evict evict) {
@@ -59,6 +63,10 @@ final class SessionMessages {
             out.i32(evict.reasonCode());
         } else if (request instanceof SessionRequest.Confirm confirm) {
             SessionFields.writeOwner(out.i8(6).string(confirm.clientId()), confirm.owner());
+        } else if (request instanceof SessionRequest.StoredFilters(String clientId)) {
+            out.i8(7).string(clientId);
+        } else if (request instanceof SessionRequest.LiveFilters(int node, String clientId)) {
+            out.i8(8).i32(node).string(clientId);
         }
         return out.toBytes();
     }
@@ -83,9 +91,11 @@ final class SessionMessages {
                         in.i64(),
                         StateFields.flag(in));
             case 3 -> new SessionRequest.Remove(in.string());
-            case 4 -> new SessionRequest.Describe(in.i32(), in.string(), in.string(), in.i32());
+            case 4 -> new SessionRequest.Describe(in.i32(), in.string(), in.string(), in.string(), in.i32());
             case 5 -> new SessionRequest.Evict(SessionFields.readOwner(in), in.i32());
             case 6 -> new SessionRequest.Confirm(in.string(), SessionFields.readOwner(in));
+            case 7 -> new SessionRequest.StoredFilters(in.string());
+            case 8 -> new SessionRequest.LiveFilters(in.i32(), in.string());
             default -> throw new MetadataFormatException("unknown type of request " + type);
         };
     }
@@ -105,6 +115,8 @@ final class SessionMessages {
             out.i8(3).i32(refused.reason().code()).string(refused.reason().text());
         } else if (response instanceof SessionResponse.Failed failed) {
             out.i8(4).i16(failed.error().code());
+        } else if (response instanceof SessionResponse.Listed(Clients.Filters filters)) {
+            out.i8(5).list(filters.first(), ByteWriter::string).i32(filters.total());
         } else {
             out.i8(0);
         }
@@ -123,6 +135,7 @@ final class SessionMessages {
                         in.list(SessionMessages::readSummary), in.i64(), in.i64(), StateFields.flag(in)));
             case 3 -> new SessionResponse.Refused(new Reason(in.i32(), in.string()));
             case 4 -> new SessionResponse.Failed(ErrorCode.of(in.i16()));
+            case 5 -> new SessionResponse.Listed(new Clients.Filters(in.list(ByteReader::string), in.i32()));
             default -> throw new MetadataFormatException("unknown type of response " + type);
         };
     }

@@ -92,15 +92,17 @@ public final class SessionRelay implements SessionAccess, Clients {
     }
 
     private int brokerOf(SessionRequest request) {
-        return request instanceof SessionRequest.Evict evict
-                ? evict.owner().process().node()
-                : locator.broker(partitions -> SessionCoordinators.partitionOf(request, partitions));
+        return switch (request) {
+            case SessionRequest.Evict evict -> evict.owner().process().node();
+            case SessionRequest.LiveFilters live -> live.node();
+            default -> locator.broker(partitions -> SessionCoordinators.partitionOf(request, partitions));
+        };
     }
 
     @Override
-    public CompletionStage<Page> list(String prefix, String after, int limit) {
+    public CompletionStage<Page> list(String prefix, String search, String after, int limit) {
         List<CompletableFuture<SessionResponse>> parts = IntStream.range(0, locator.partitions())
-                .mapToObj(partition -> ask(new SessionRequest.Describe(partition, prefix, after, limit)))
+                .mapToObj(partition -> ask(new SessionRequest.Describe(partition, prefix, search, after, limit)))
                 .toList();
         return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new)).thenApply(all -> {
             List<Page> pages = parts.stream()
@@ -116,6 +118,22 @@ public final class SessionRelay implements SessionAccess, Clients {
                     pages.stream().mapToLong(Page::connected).sum(),
                     found.size() > limit || pages.stream().anyMatch(Page::more));
         });
+    }
+
+    @Override
+    public CompletionStage<Optional<Filters>> filters(String clientId) {
+        return list(clientId, "", "", 1)
+                .thenCompose(page -> page.clients().stream()
+                        .filter(client -> client.clientId().equals(clientId))
+                        .map(client -> ask(
+                                client.node() < 0
+                                        ? new SessionRequest.StoredFilters(clientId)
+                                        : new SessionRequest.LiveFilters(client.node(), clientId)))
+                        .findFirst()
+                        .orElse(CompletableFuture.completedFuture(SessionResponse.Done.INSTANCE))
+                        .thenApply(response -> answered(response) instanceof SessionResponse.Listed(Filters filters)
+                                ? Optional.of(filters)
+                                : Optional.empty()));
     }
 
     @Override

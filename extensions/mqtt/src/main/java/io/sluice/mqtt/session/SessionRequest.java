@@ -33,7 +33,13 @@ public sealed interface SessionRequest {
 
     record Remove(String clientId) implements OfClient {}
 
-    record Describe(int partition, String prefix, String after, int limit) implements SessionRequest {}
+    record Describe(int partition, String prefix, String search, String after, int limit) implements SessionRequest {}
+
+    /** The filters that the coordinator has stored. */
+    record StoredFilters(String clientId) implements OfClient {}
+
+    /** To the node of a connection, which alone knows the filters of a session that is not stored. */
+    record LiveFilters(int node, String clientId) implements SessionRequest {}
 
     /** From a coordinator to the node of a connection, which closes it with this reason code. */
     record Evict(Owner owner, int reasonCode) implements SessionRequest {}

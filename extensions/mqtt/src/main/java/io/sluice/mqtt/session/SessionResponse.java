@@ -22,6 +22,8 @@ public sealed interface SessionResponse extends Response {
 
     record Described(Clients.Page page) implements SessionResponse {}
 
+    record Listed(Clients.Filters filters) implements SessionResponse {}
+
     /** The request will never succeed. */
     record Refused(Reason reason) implements SessionResponse {}
 

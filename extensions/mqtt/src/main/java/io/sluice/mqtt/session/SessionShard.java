@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -128,7 +129,7 @@ public final class SessionShard implements Shard<SessionEvent> {
         task.run();
     }
 
-    /** Answers any request but {@link SessionRequest.Evict}, once. */
+    /** Answers any request but those for the node of a connection, once. */
     public void handle(SessionRequest request, Consumer<SessionResponse> reply, long now) {
         nowMs = now;
         if (request instanceof SessionRequest.Save save) {
@@ -142,6 +143,13 @@ public final class SessionShard implements Shard<SessionEvent> {
             outbox.answerWithProof(reply, SessionResponse.Done.INSTANCE);
         } else if (request instanceof SessionRequest.Remove remove) {
             outbox.answerWithProof(reply, remove(sessions.get(remove.clientId())));
+        } else if (request instanceof SessionRequest.StoredFilters(String clientId)) {
+            StoredSession session = sessions.get(clientId);
+            outbox.answerWithProof(
+                    reply,
+                    session == null
+                            ? SessionResponse.Done.INSTANCE
+                            : new SessionResponse.Listed(Clients.Filters.of(session.state.subscriptions())));
         } else {
             outbox.answerWithProof(reply, describe((SessionRequest.Describe) request));
         }
@@ -265,12 +273,15 @@ public final class SessionShard implements Shard<SessionEvent> {
 
     private SessionResponse describe(SessionRequest.Describe request) {
         boolean fromPrefix = request.prefix().compareTo(request.after()) > 0;
+        String search = request.search().toLowerCase(Locale.ROOT);
         List<ClientSummary> found = new ArrayList<>();
         boolean more = false;
         for (StoredSession session : sessions.tailMap(fromPrefix ? request.prefix() : request.after(), fromPrefix)
                 .values()) {
             boolean matches = session.clientId.startsWith(request.prefix());
-            if (!matches || found.size() == request.limit()) {
+            if (matches && !session.clientId.toLowerCase(Locale.ROOT).contains(search)) {
+                continue;
+            } else if (!matches || found.size() == request.limit()) {
                 more = matches;
                 break;
             }

@@ -143,7 +143,7 @@ class MqttSecurityIT {
         Clients clients = broker.member(1).node().service(Clients.class);
         await("no session is left").pollDelay(Duration.ZERO).until(() -> {
             List<ClientSummary> left =
-                    Nodes.await(clients.list("", "", Clients.PAGE_MAX)).clients();
+                    Nodes.await(clients.list("", "", "", Clients.PAGE_MAX)).clients();
             left.forEach(session -> Nodes.await(clients.remove(session.clientId())));
             return left.isEmpty();
         });
@@ -436,7 +436,7 @@ class MqttSecurityIT {
         assertThat(above.number(Property.SESSION_EXPIRY)).isEqualTo(900);
         assertThat(without.number(Property.SERVER_KEEP_ALIVE)).isEqualTo(600);
         assertThat(below.all(Property.SERVER_KEEP_ALIVE)).isSubsetOf(599L);
-        assertThat(Nodes.await(broker.member(1).node().service(Clients.class).list("", "", 10))
+        assertThat(Nodes.await(broker.member(1).node().service(Clients.class).list("", "", "", 10))
                         .clients())
                 .map(session -> session.clientId() + " " + session.expirySeconds())
                 .containsExactly("above 900", "below 899", "old 900", "without 0");

@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -72,7 +73,7 @@ class ClientRoutesIT {
         }
 
         @Override
-        public CompletionStage<Page> list(String prefix, String after, int limit) {
+        public CompletionStage<Page> list(String prefix, String search, String after, int limit) {
             List<ClientSummary> found = byId.tailMap(after, false).values().stream()
                     .filter(client -> client.clientId().startsWith(prefix))
                     .toList();
@@ -81,6 +82,11 @@ class ClientRoutesIT {
             return answer(
                     prefix,
                     new Page(found.stream().limit(limit).toList(), byId.size(), connected, found.size() > limit));
+        }
+
+        @Override
+        public CompletionStage<Optional<Filters>> filters(String clientId) {
+            return answer(clientId, Optional.ofNullable(byId.get(clientId)).map(_ -> new Filters(List.of("a/#"), 1)));
         }
 
         @Override

@@ -67,7 +67,9 @@ class SessionMessagesTest {
                 new SessionRequest.Disconnect("c", OWNER, STATE, 5, true),
                 new SessionRequest.Disconnect("c", OWNER, null, 0, false),
                 new SessionRequest.Remove("c"),
-                new SessionRequest.Describe(1, "p", "q", 10),
+                new SessionRequest.Describe(1, "p", "s", "q", 10),
+                new SessionRequest.StoredFilters("c"),
+                new SessionRequest.LiveFilters(2, "c"),
                 new SessionRequest.Evict(OWNER, Reason.SESSION_TAKEN_OVER));
     }
 
@@ -79,6 +81,7 @@ class SessionMessagesTest {
                     10, 11, 90, 99
                 })))),
                 new SessionResponse.Described(new Clients.Page(List.of(client), 8, 3, true)),
+                new SessionResponse.Listed(new Clients.Filters(List.of("a/#"), 2)),
                 new SessionResponse.Refused(new Reason(Reason.NOT_AUTHORIZED, "No.")),
                 new SessionResponse.Failed(ErrorCode.NOT_COORDINATOR));
     }
