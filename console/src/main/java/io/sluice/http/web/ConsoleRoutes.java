@@ -62,6 +62,7 @@ public final class ConsoleRoutes implements HttpApi, Routes {
             "denials.js",
             "diff.js",
             "dom.js",
+            "earliest.js",
             "filter-help.js",
             "findings.js",
             "flows.js",

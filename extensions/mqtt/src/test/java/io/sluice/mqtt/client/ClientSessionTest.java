@@ -123,7 +123,7 @@ class ClientSessionTest {
         if (method.equals("connAck")) {
             atConnAck.run();
         }
-        return null;
+        return method.equals("takes") ? true : null;
     }
 
     private SharedSubscription join(
