@@ -36,8 +36,7 @@ export function topic(name, view, tab, ...rest) {
   const base = `#/topics/${encodeURIComponent(name)}`;
   const gone = h('p', { class: 'info', hidden: true });
   const failure = failureLine();
-  const ranges = h('span');
-  const damage = h('p', { class: 'problem', hidden: true }, ranges, ' ', h('a', { href: '#/' }, 'What to do'));
+  const damage = h('div');
   const sql = h('a', { href: `#/sql/${encodeURIComponent(name)}`, hidden: true }, 'Query with SQL');
   const tabs = TABS.map(([id, text]) => h('a', { href: `${base}/${id}`, 'aria-current': id === chosen && 'page' }, text));
   return {
@@ -53,7 +52,8 @@ export function topic(name, view, tab, ...rest) {
       const { value: entry, error } = samples.topic(name);
       failure.tell(error);
       const scrub = may('DESCRIBE', samples.session) ? samples.read('v1/scrub').value : undefined;
-      damage.hidden = !say(ranges, damageOf(scrub, name)).textContent;
+      renew(damage, [damageOf(scrub, name)].filter(Boolean),
+        (text) => h('p', { class: 'problem' }, text, ' ', h('a', { href: '#/' }, 'What to do')));
       const allowed = (rights) => rights.some((right) => may(right, entry));
       if (entry && !chosen && isShown(gone)) location.replace(`${base}/${may('READ', entry) ? 'records' : 'partitions'}`);
       TABS.forEach(([, , , ...rights], i) => (tabs[i].hidden = !allowed(rights)));
