@@ -62,6 +62,11 @@ public interface ClusterView {
         return StreamsSettings.DEFAULTS;
     }
 
+    /** Whether a client has created a queue of this name. Its group exists only once a worker has joined. */
+    default boolean hasQueue(String groupId) {
+        return false;
+    }
+
     /** Whether an offset stays although its time is over. It must not block. */
     default boolean keepsOffset(GroupRequest.PartitionKey partition, long offset) {
         return false;

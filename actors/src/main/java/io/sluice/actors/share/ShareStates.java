@@ -31,4 +31,9 @@ public interface ShareStates {
      */
     CompletableFuture<ErrorCode> delete(
             String group, CoordinatorTerm term, int stateEpoch, UUID topicId, Collection<Integer> partitions);
+
+    /** Ends a queue's claim to the records since its creation. {@link #delete} does this too. */
+    default CompletableFuture<ErrorCode> forgetCreation(String group) {
+        return CompletableFuture.completedFuture(ErrorCode.NONE);
+    }
 }

@@ -23,4 +23,9 @@ public record DeferredShareStates(Supplier<ShareStates> states) implements Share
             String group, CoordinatorTerm term, int stateEpoch, UUID topicId, Collection<Integer> partitions) {
         return states.get().delete(group, term, stateEpoch, topicId, partitions);
     }
+
+    @Override
+    public CompletableFuture<ErrorCode> forgetCreation(String group) {
+        return states.get().forgetCreation(group);
+    }
 }

@@ -7,6 +7,7 @@ import io.sluice.actors.group.GroupType;
 import io.sluice.cluster.config.GroupConfig;
 import io.sluice.cluster.config.GroupConfigs;
 import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.cluster.metadata.QueueCreation;
 import java.util.Collection;
 import java.util.Optional;
 
@@ -59,6 +60,11 @@ record ImageView(MetadataImage image, GroupConfigs configs, Optional<LogStarts> 
         GroupConfig config = configs.of(image, groupId);
         return new StreamsSettings(
                 config.intValue("streams.initial.rebalance.delay.ms"), config.intValue(GroupConfigs.STANDBYS));
+    }
+
+    @Override
+    public boolean hasQueue(String groupId) {
+        return QueueCreation.of(image.groupConfig(groupId)).isPresent();
     }
 
     @Override

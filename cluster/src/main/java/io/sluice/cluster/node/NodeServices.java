@@ -10,6 +10,7 @@ import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.retention.DefaultRetention;
 import io.sluice.cluster.retention.MissedRecords;
+import io.sluice.cluster.retention.NewQueues;
 import io.sluice.cluster.retention.ReaderKind;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.ServiceContext;
@@ -51,7 +52,7 @@ final class NodeServices implements LeaderService {
         Stream<ReaderKind> others =
                 parts.stream().filter(ReaderKind.class::isInstance).map(ReaderKind.class::cast);
         var retention = new DefaultRetention(
-                node, context, Stream.concat(Stream.of(groups), others).toList());
+                node, context, Stream.concat(Stream.of(groups), others).toList(), find(NewQueues.class));
         instances.add(retention);
         parts.add(retention);
     }

@@ -4,11 +4,14 @@ package io.sluice.cluster.retention;
 import io.sluice.actors.download.Downloads;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.replication.ReplicaKey;
+import io.sluice.actors.share.QueueStart;
+import io.sluice.actors.share.ShareKey;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.group.Backlog;
 import io.sluice.cluster.group.GroupLags;
 import io.sluice.cluster.metadata.Marks;
 import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.cluster.security.UserText;
 import io.sluice.cluster.security.acl.Access;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
@@ -33,6 +36,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,22 +50,28 @@ public final class DefaultRetention implements Service.Instance {
     private static final long RETENTION_MS = LogConfig.DEFAULTS.retentionMs();
     private static final int SHOWN_MAX = 20;
 
-    /** The records of a partition below an offset are old enough. */
-    private record Expired(ReplicaKey key, PartitionHandle leader, long before) {}
+    /**
+     * The records of a partition below an offset are old enough.
+     *
+     * @param ofNewQueue what the oldest queue without a topic needs
+     */
+    private record Expired(ReplicaKey key, PartitionHandle leader, long before, Optional<Need> ofNewQueue) {}
 
     private final Node node;
     private final ServiceContext context;
     private final NeedRelay readers;
+    private final Optional<NewQueues> newQueues;
     private final AtomicBoolean checking = new AtomicBoolean();
     private volatile List<Holdup> holdups = List.of();
     private volatile boolean failing;
     /** Null before the first check. */
     private Arrivals arrivals;
 
-    public DefaultRetention(Node node, ServiceContext context, List<ReaderKind> kinds) {
+    public DefaultRetention(Node node, ServiceContext context, List<ReaderKind> kinds, Optional<NewQueues> newQueues) {
         this.node = node;
         this.context = context;
         this.readers = new NeedRelay(context, kinds);
+        this.newQueues = newQueues;
         context.meters()
                 .gauge(
                         "retention.held.records",
@@ -89,7 +99,8 @@ public final class DefaultRetention implements Service.Instance {
         }
         long nowMs = context.options().clock().millis();
         var unused = CompletableFuture.supplyAsync(() -> arrived(nowMs), context.background())
-                .thenCompose(arrived -> apply(arrived, nowMs - RETENTION_MS))
+                .thenCompose(
+                        arrived -> newQueue(arrived).thenCompose(queue -> apply(arrived, queue, nowMs - RETENTION_MS)))
                 .whenComplete((found, failure) -> {
                     if (failure == null) {
                         show(Holdup.sums(found.stream()));
@@ -118,7 +129,7 @@ public final class DefaultRetention implements Service.Instance {
         arrivals.before(nowMs - RETENTION_MS).forEach((key, end) -> {
             PartitionHandle leader = node.leader(key.topicId(), key.partition());
             if (leader != null && leader.view().logStartOffset() < end && applies(key.topicId())) {
-                arrived.add(new Expired(key, leader, end));
+                arrived.add(new Expired(key, leader, end, Optional.empty()));
             }
         });
         return arrived;
@@ -148,14 +159,21 @@ public final class DefaultRetention implements Service.Instance {
                 .isPresent();
     }
 
+    /** This comes before the other readers are asked, so that a queue that gets a topic meanwhile is among one of both. */
+    private CompletableFuture<Optional<String>> newQueue(List<Expired> arrived) {
+        return arrived.isEmpty() || newQueues.isEmpty()
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : newQueues.get().oldest();
+    }
+
     /** One part of the partitions follows the other, which bounds the work that waits for threads and coordinators. */
-    private CompletableFuture<List<Holdup>> apply(List<Expired> arrived, long oldestMs) {
+    private CompletableFuture<List<Holdup>> apply(List<Expired> arrived, Optional<String> newQueue, long oldestMs) {
         List<Holdup> found = new ArrayList<>();
         CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
         for (int first = 0; first < arrived.size(); first += NeedRelay.PARTITIONS_MAX) {
             List<Expired> part = arrived.subList(first, Math.min(arrived.size(), first + NeedRelay.PARTITIONS_MAX));
             done = done.thenCompose(previous -> GroupLags.all(part.stream()
-                            .map(each -> byTimestamp(each, oldestMs))
+                            .map(each -> byTimestamp(each, newQueue, oldestMs))
                             .toList()))
                     .thenCompose(
                             old -> delete(old.stream().flatMap(Optional::stream).toList(), oldestMs))
@@ -165,13 +183,16 @@ public final class DefaultRetention implements Service.Instance {
     }
 
     /** A log that can't be searched now must not keep the others from expiring. */
-    private CompletableFuture<Optional<Expired>> byTimestamp(Expired arrived, long oldestMs) {
+    private CompletableFuture<Optional<Expired>> byTimestamp(
+            Expired arrived, Optional<String> newQueue, long oldestMs) {
         return Downloads.retry(context.background(), NeedRelay.TIMEOUT_MS, () -> {
                     LogView view = arrived.leader().view();
                     var young = view.offsetForTimestamp(Math.max(0, oldestMs), LogView.Bound.LAST_STABLE_OFFSET);
                     long before = Math.min(arrived.before(), young == null ? view.lastStableOffset() : young.offset());
-                    return Optional.of(new Expired(arrived.key(), arrived.leader(), before))
-                            .filter(expired -> before > view.logStartOffset());
+                    return before > view.logStartOffset()
+                            ? Optional.of(new Expired(
+                                    arrived.key(), arrived.leader(), before, need(newQueue, arrived.key(), view)))
+                            : Optional.<Expired>empty();
                 })
                 .exceptionally(failure -> {
                     LOG.warn(
@@ -182,6 +203,15 @@ public final class DefaultRetention implements Service.Instance {
                 });
     }
 
+    private Optional<Need> need(Optional<String> newQueue, ReplicaKey key, LogView view) throws IOException {
+        if (newQueue.isEmpty()) {
+            return Optional.empty();
+        }
+        QueueStart start = newQueues.orElseThrow().start(new ShareKey(newQueue.get(), key.topicId(), key.partition()));
+        String reader = "the queue " + UserText.quoted(newQueue.get()) + ", which no worker has given a topic yet,";
+        return Optional.of(new Need(key, start.within(view).offsetIn(view), reader));
+    }
+
     private CompletableFuture<List<Holdup>> delete(List<Expired> expired, long oldestMs) {
         if (expired.isEmpty()) {
             return CompletableFuture.completedFuture(List.of());
@@ -190,7 +220,9 @@ public final class DefaultRetention implements Service.Instance {
             List<CompletableFuture<Optional<Holdup>>> found = new ArrayList<>();
             for (Expired each : expired) {
                 long start = each.leader().view().logStartOffset();
-                Need need = needs.get(each.key());
+                Need need = Need.lowest(
+                                Stream.concat(Stream.ofNullable(needs.get(each.key())), each.ofNewQueue().stream()))
+                        .get(each.key());
                 long before = need == null ? each.before() : Math.min(each.before(), Math.max(start, need.offset()));
                 if (before < each.before()) {
                     found.add(holdup(need.reader(), each, before, oldestMs));

@@ -83,6 +83,7 @@ public final class ShareGroups implements Service.Instance, ShareStates, QueueSe
     private final ShareAccess access;
     private final ShareStates states;
     private final SuspectTurns turns;
+    private final CreatedQueues newQueues;
     private final Queues queues;
     private final Node node;
     private final ServiceContext context;
@@ -118,6 +119,7 @@ public final class ShareGroups implements Service.Instance, ShareStates, QueueSe
         ShareConfigs configs = new ShareConfigs(settings, context.images()::image);
         QueueStarts starts = new QueueStarts(context);
         context.images().onChange(starts);
+        this.newQueues = new CreatedQueues(node, configs, starts);
         this.turns = new SuspectTurns(locator, link("share-turn"), clock);
         this.partitions = new SharePartitions(
                 context.system(),
@@ -177,7 +179,7 @@ public final class ShareGroups implements Service.Instance, ShareStates, QueueSe
 
     @Override
     public List<?> parts() {
-        return List.of(this, access);
+        return List.of(this, access, newQueues);
     }
 
     @Override
@@ -214,12 +216,20 @@ public final class ShareGroups implements Service.Instance, ShareStates, QueueSe
     @Override
     public CompletableFuture<ErrorCode> delete(
             String group, CoordinatorTerm term, int stateEpoch, UUID topicId, Collection<Integer> numbers) {
+        return forgetCreation(group)
+                .thenCompose(error -> error == ErrorCode.NONE
+                        ? states.delete(group, term, stateEpoch, topicId, numbers)
+                        : CompletableFuture.completedFuture(error));
+    }
+
+    @Override
+    public CompletableFuture<ErrorCode> forgetCreation(String group) {
         return context.controller()
                 .alterConfigs(List.of(QueueCreation.forgotten(group)), false)
                 .toCompletableFuture()
-                .thenCompose(results -> results.get(0).error() == ErrorCode.NONE
-                        ? states.delete(group, term, stateEpoch, topicId, numbers)
-                        : CompletableFuture.completedFuture(ErrorCode.COORDINATOR_NOT_AVAILABLE));
+                .thenApply(results -> results.get(0).error() == ErrorCode.NONE
+                        ? ErrorCode.NONE
+                        : ErrorCode.COORDINATOR_NOT_AVAILABLE);
     }
 
     /** The state coordinator or the first fetch repeats this, so a failure needs no handling. */

@@ -12,9 +12,11 @@ import io.sluice.testing.node.Readiness;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -22,6 +24,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -128,6 +131,53 @@ class DefaultRetentionIT {
             await().until(() -> start("abandoned") == 3 && start("chosen") == 3);
         }
         await("the end of the last member").until(() -> start("member") == 3);
+    }
+
+    @Test
+    void aQueueKeepsTheJobsSinceItsCreationUntilItHasATopicOrIsDeleted() throws Exception {
+        // Given four older groups with the settings of a queue, which need nothing
+        write("before", Duration.ZERO);
+        var before = new TopicPartition("before", 0);
+        configure("consumers", "creation");
+        commit("consumers", "before");
+        configure("impatient", "latest");
+        for (String queue : List.of("emptied", "deleted")) {
+            configure(queue, "creation");
+        }
+        admin.alterShareGroupOffsets("emptied", Map.of(before, 0L)).all().get();
+        admin.deleteShareGroupOffsets("emptied", Set.of("before")).all().get();
+        admin.deleteShareGroups(List.of("deleted")).all().get();
+        configure("billing", "creation");
+        write("jobs", Duration.ofDays(30));
+        write("other", Duration.ZERO);
+
+        // When
+        pass(9);
+
+        // Then
+        String holds = "the queue \"billing\", which no worker has given a topic yet, holds back 3 expired records of ";
+        await().untilAsserted(() -> assertThat(holdups()).containsExactlyInAnyOrder(holds + "jobs", holds + "other"));
+        await().until(() -> start("before") == 3);
+        Map<String, Object> settings = Map.of("bootstrap.servers", cluster.bootstrap(), "group.id", "billing");
+        try (var worker = new KafkaShareConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            worker.subscribe(List.of("jobs"));
+            List<Long> jobs = new ArrayList<>();
+            await().pollInSameThread().until(() -> {
+                worker.poll(Duration.ofMillis(100)).forEach(job -> jobs.add(job.offset()));
+                return jobs.size() >= 3;
+            });
+            assertThat(jobs).containsExactly(0L, 1L, 2L);
+            await().until(() -> start("other") == 3);
+        }
+    }
+
+    private void configure(String group, String start) throws Exception {
+        var reset = new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", start), AlterConfigOp.OpType.SET);
+        admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, group), List.of(reset)))
+                .all()
+                .get();
+        await().until(() -> cluster.nodes().stream()
+                .allMatch(node -> !node.metadata().groupConfig(group).isEmpty()));
     }
 
     @Test

@@ -33,14 +33,11 @@ final class OffsetReset {
         QueueStart start = policy.equals(ShareConfig.CREATION)
                 ? node.starts().apply(share.key)
                 : new QueueStart(config.endOf(view), Math.max(0, nowMs - ageMs(policy)));
-        long known = Math.max(view.logStartOffset(), Math.min(start.offset(), view.highWatermark()));
+        QueueStart known = start.within(view);
         if (start.sinceMs() == QueueStart.NO_TIME) {
-            return CompletableFuture.completedFuture(known);
+            return CompletableFuture.completedFuture(known.offset());
         }
-        Downloads.Read<Long> search = () -> {
-            var found = share.partition.view().offsetForTimestamp(start.sinceMs(), LogView.Bound.HIGH_WATERMARK);
-            return found == null ? known : Math.min(known, found.offset());
-        };
+        Downloads.Read<Long> search = () -> known.offsetIn(share.partition.view());
         // A group that has started before does not use the result, so it must not depend on the disk or the store.
         return node.states()
                 .ask(new StateRequest.Summarize(share.key, view.logStartOffset()))

@@ -77,6 +77,9 @@ public final class EpochGroups {
                 administration.alter(alter, reply, nowMs);
             } else if (request instanceof DeleteShareOffsets delete) {
                 administration.deleteOffsets(delete, reply, nowMs);
+            } else if (request instanceof DeleteGroup delete && administration.awaitsFirstWorker(delete.groupId())) {
+                directory.create(delete.groupId(), GroupType.SHARE, nowMs);
+                administration.deleteGroup(delete, reply, nowMs);
             } else {
                 EpochGroup group = directory.find(request.groupId());
                 return group != null && handleClassic(group, request, reply, nowMs);

@@ -91,6 +91,11 @@ final class ShareAdministration {
                 nowMs);
     }
 
+    /** Such a queue has no group yet, but it holds records back, so it must be possible to delete it. */
+    boolean awaitsFirstWorker(String groupId) {
+        return !directory.classic.exists(groupId) && context.cluster().hasQueue(groupId);
+    }
+
     void deleteGroup(DeleteGroup request, Consumer<GroupResponse> reply, long nowMs) {
         EpochGroup group = idleGroup(request);
         Consumer<ErrorCode> then = answerLater(group, request, reply, () -> {

@@ -7,7 +7,6 @@ import io.sluice.actors.group.PartitionSet;
 import io.sluice.actors.group.record.GroupPart.ShareTopics;
 import io.sluice.actors.share.ShareStates;
 import io.sluice.log.ErrorCode;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,10 +17,11 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -86,9 +86,13 @@ final class ShareInitialization {
         int epoch = group.epoch();
         run(
                 group,
-                startOffsets.keySet(),
-                topic -> states().initialize(
-                                group.id, context.environment().term(), epoch, topic.id(), startOffsets.get(topic)),
+                () -> startOffsets.keySet().stream()
+                        .map(topic -> states().initialize(
+                                        group.id,
+                                        context.environment().term(),
+                                        epoch,
+                                        topic.id(),
+                                        startOffsets.get(topic))),
                 now -> new ShareTopics(
                         now.initializing().minus(partitions),
                         now.initialized().plus(now.initializing().filter(partitions::contains)),
@@ -110,13 +114,17 @@ final class ShareInitialization {
                 topicIds.stream().flatMap(id -> existing(group, id).stream()).toList();
         run(
                 group,
-                topics,
-                topic -> states().delete(
-                                group.id,
-                                context.environment().term(),
-                                epoch,
-                                topic.id(),
-                                IntStream.range(0, topic.partitions()).boxed().toList()),
+                () -> topics.isEmpty() && rest.names().isEmpty()
+                        ? Stream.of(states().forgetCreation(group.id))
+                        : topics.stream()
+                                .map(topic -> states().delete(
+                                                group.id,
+                                                context.environment().term(),
+                                                epoch,
+                                                topic.id(),
+                                                IntStream.range(0, topic.partitions())
+                                                        .boxed()
+                                                        .toList())),
                 now -> without(now, topicIds),
                 then);
     }
@@ -158,36 +166,33 @@ final class ShareInitialization {
 
     private void run(
             EpochGroup group,
-            Collection<Topic> topics,
-            Function<Topic, CompletableFuture<ErrorCode>> call,
+            Supplier<Stream<CompletableFuture<ErrorCode>>> calls,
             UnaryOperator<ShareTopics> onSuccess,
             Consumer<ErrorCode> then) {
         group.sharing.start();
         context.outbox()
-                .whenCommitted(() -> context.after(
-                        group, firstError(topics.stream().map(call).toList()), (error, nowMs) -> {
-                            group.shareFailures = error == ErrorCode.NONE ? 0 : group.shareFailures + 1;
-                            group.sharing.end(
-                                    nowMs + Math.min((long) group.shareFailures * RETRY_STEP_MS, RETRY_MAX_MS));
-                            if (error == ErrorCode.NONE) {
-                                group.setShareTopics(onSuccess.apply(group.shareTopics()));
-                                targets.checkTopics(group, nowMs);
-                            } else if (error == ErrorCode.FENCED_STATE_EPOCH) {
-                                // A deleted group of the same name has left state behind. Only a higher epoch can
-                                // replace it.
-                                targets.raiseEpoch(group, nowMs);
-                            }
-                            if (group.shareFailures == FAILURES_BEFORE_WARNING) {
-                                log.warn(
-                                        "Could not write the state of a share group, retrying; check __share_group_state group={} error={}",
-                                        group.id,
-                                        error);
-                            }
-                            then.accept(error);
-                            if (!group.isDisposed()) {
-                                resume(group, nowMs);
-                            }
-                        }));
+                .whenCommitted(() -> context.after(group, firstError(calls.get().toList()), (error, nowMs) -> {
+                    group.shareFailures = error == ErrorCode.NONE ? 0 : group.shareFailures + 1;
+                    group.sharing.end(nowMs + Math.min((long) group.shareFailures * RETRY_STEP_MS, RETRY_MAX_MS));
+                    if (error == ErrorCode.NONE) {
+                        group.setShareTopics(onSuccess.apply(group.shareTopics()));
+                        targets.checkTopics(group, nowMs);
+                    } else if (error == ErrorCode.FENCED_STATE_EPOCH) {
+                        // A deleted group of the same name has left state behind. Only a higher epoch can
+                        // replace it.
+                        targets.raiseEpoch(group, nowMs);
+                    }
+                    if (group.shareFailures == FAILURES_BEFORE_WARNING) {
+                        log.warn(
+                                "Could not write the state of a share group, retrying; check __share_group_state group={} error={}",
+                                group.id,
+                                error);
+                    }
+                    then.accept(error);
+                    if (!group.isDisposed()) {
+                        resume(group, nowMs);
+                    }
+                }));
     }
 
     private static CompletableFuture<ErrorCode> firstError(List<CompletableFuture<ErrorCode>> calls) {
