@@ -3,6 +3,9 @@ package io.sluice.log;
 
 import io.sluice.log.compaction.CompactionStats;
 import io.sluice.log.producer.ProducerStates;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
@@ -54,6 +57,28 @@ public final class LogMeters implements ProducerStates.Listener {
 
     /** A warning is logged for the first eviction, and whenever their number has grown tenfold. */
     private final AtomicLong nextEvictionWarning = new AtomicLong(1);
+
+    /** Records that were accepted although a retention that is set had already expired them. */
+    public final LongAdder expiredOnArrival = new LongAdder();
+
+    /** When each topic was last warned about, within the last day. */
+    private final Map<String, Long> expiryWarningsMs = new ConcurrentHashMap<>();
+
+    /** Kafka Streams and mirrors write such records on purpose and all the time, so a topic gets one warning a day. */
+    public void expiredOnArrival(String topic, int records, long nowMs) {
+        expiredOnArrival.add(records);
+        long oldestMs = nowMs - Duration.ofDays(1).toMillis();
+        if (expiryWarningsMs.getOrDefault(topic, Long.MIN_VALUE) >= oldestMs) {
+            return;
+        }
+        expiryWarningsMs.values().removeIf(warnedMs -> warnedMs < oldestMs);
+        if (expiryWarningsMs.putIfAbsent(topic, nowMs) == null) {
+            LOG.warn(
+                    "{} gets records whose timestamps are older than its retention.ms, so they may be deleted at once:"
+                            + " raise retention.ms if they are needed",
+                    topic);
+        }
+    }
 
     /** A compaction has become part of its log. */
     public void compacted(CompactionStats stats) {

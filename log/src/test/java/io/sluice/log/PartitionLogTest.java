@@ -49,6 +49,22 @@ class PartitionLogTest {
     }
 
     @Test
+    void recordsThatTheRetentionHasExpiredAreAcceptedAndCounted() throws IOException {
+        try (PartitionLog log = PartitionLog.open(context, folder, LogConfig.DEFAULTS)) {
+            long oldestMs = NOW_MS - LogConfig.DEFAULTS.retentionMs();
+            for (long timestampMs : new long[] {oldestMs - 1, oldestMs, -1}) {
+                BatchBuilder two = BatchBuilder.create();
+                two.add(timestampMs, null, null);
+                two.add(timestampMs, null, null);
+
+                assertThat(log.prepare(two.build(), AppendOrigin.CLIENT, 0)).isInstanceOf(Appended.class);
+            }
+
+            assertThat(context.meters().expiredOnArrival.sum()).isEqualTo(2);
+        }
+    }
+
+    @Test
     void aReadInTheMiddleOfABatchAnswersTheWholeBatch() throws IOException {
         try (PartitionLog log = PartitionLog.open(context, folder, LogConfig.DEFAULTS)) {
             // Given

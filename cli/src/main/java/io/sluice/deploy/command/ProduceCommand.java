@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -178,11 +179,13 @@ final class ProduceCommand implements Callable<Integer> {
 
     /** Refuses a bad line before any is written, as far as the input can be read twice. */
     private void check(Input input, boolean asJson, KafkaProducer<byte[], byte[]> producer, TargetTopic target)
-            throws IOException, InterruptedException {
+            throws Exception {
         Lines lines = new Lines(input.preview(), MAX_LINE_BYTES);
         long number = 1;
         int highest = -1;
         long lineOfHighest = 0;
+        long oldestMs = Long.MAX_VALUE;
+        long lineOfOldest = 0;
         try {
             for (byte[] next = lines.next(); next != null; number++, next = lines.next()) {
                 NewRecord record = asJson ? fromJson(next) : fromText(next, number, lines);
@@ -190,6 +193,10 @@ final class ProduceCommand implements Callable<Integer> {
                 if (wanted != null && wanted > highest) {
                     highest = wanted;
                     lineOfHighest = number;
+                }
+                if (record != null && record.timestamp() != null && record.timestamp() < oldestMs) {
+                    oldestMs = record.timestamp();
+                    lineOfOldest = number;
                 }
             }
         } catch (IllegalArgumentException | IOException wrong) {
@@ -199,6 +206,13 @@ final class ProduceCommand implements Callable<Integer> {
             target.create(producer, err());
             if (!target.has(highest)) {
                 throw CommandFailure.failed("line " + lineOfHighest + ": " + missing(highest, target) + NOTHING);
+            }
+        }
+        if (lineOfOldest > 0) {
+            target.create(producer, err());
+            Optional<String> refusal = target.refusal(oldestMs);
+            if (refusal.isPresent()) {
+                throw CommandFailure.failed("line " + lineOfOldest + ": " + refusal.get() + NOTHING);
             }
         }
     }
@@ -298,10 +312,15 @@ final class ProduceCommand implements Callable<Integer> {
         return target.without(wanted) + " (--repartition lets the keys choose)";
     }
 
-    private ProducerRecord<byte[], byte[]> addressed(NewRecord record, TargetTopic target) {
+    private ProducerRecord<byte[], byte[]> addressed(NewRecord record, TargetTopic target) throws Exception {
         Integer to = wantedPartition(record);
         if (to != null && !target.has(to)) {
             throw new IllegalArgumentException(missing(to, target));
+        }
+        if (record.timestamp() != null) {
+            target.refusal(record.timestamp()).ifPresent(why -> {
+                throw new IllegalArgumentException(why);
+            });
         }
         List<Header> with = new ArrayList<>();
         headers.forEach((name, value) -> with.add(new RecordHeader(name, value.getBytes(UTF_8))));

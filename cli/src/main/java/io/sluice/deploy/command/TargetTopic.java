@@ -3,16 +3,20 @@ package io.sluice.deploy.command;
 
 import static io.sluice.deploy.command.TopicsCommand.plural;
 
+import io.sluice.log.retention.Expiry;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
@@ -23,11 +27,16 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
  * name they may have meant.
  */
 final class TargetTopic {
+    private final Connection connection;
     private final String name;
     private final String hint;
     private int partitions;
 
-    private TargetTopic(String name, int partitions, String hint) {
+    /** Null until a record has a timestamp. */
+    private Expiry expiry;
+
+    private TargetTopic(Connection connection, String name, int partitions, String hint) {
+        this.connection = connection;
         this.name = name;
         this.partitions = partitions;
         this.hint = hint;
@@ -48,7 +57,7 @@ final class TargetTopic {
                 if (allowed != null && !allowed.contains(AclOperation.WRITE)) {
                     throw notWritable(name);
                 }
-                return new TargetTopic(name, topic.partitions().size(), "");
+                return new TargetTopic(connection, name, topic.partitions().size(), "");
             } catch (UnknownTopicOrPartitionException missing) {
                 return missing(connection, admin, name);
             } catch (TopicAuthorizationException hidden) {
@@ -74,7 +83,7 @@ final class TargetTopic {
             throw CommandFailure.failed("topic " + name + " does not exist" + hint
                     + ", and the broker does not create topics for producers (auto.create.topics.enable=false)");
         }
-        return new TargetTopic(name, 0, hint);
+        return new TargetTopic(connection, name, 0, hint);
     }
 
     /** Otherwise the producer would ask for the topic until the time is out. */
@@ -101,6 +110,42 @@ final class TargetTopic {
                 throw CommandFailure.denied("CREATE and WRITE", "topic " + name + ", which does not exist");
             }
             err.println("created " + name + hint);
+        }
+    }
+
+    /**
+     * Kafka's protocol accepts a record that the retention has already expired, so the command must refuse it.
+     * The topic must exist.
+     */
+    Optional<String> refusal(long timestampMs) throws Exception {
+        if (expiry == null) {
+            expiry = describeExpiry();
+        }
+        return expiry.covers(timestampMs, System.currentTimeMillis())
+                ? Optional.of(expiry.refusal(name, timestampMs))
+                : Optional.empty();
+    }
+
+    private Expiry describeExpiry() throws Exception {
+        var topic = new ConfigResource(ConfigResource.Type.TOPIC, name);
+        try (Admin admin = connection.admin()) {
+            Config settings = connection
+                    .await(admin.describeConfigs(List.of(topic)).all())
+                    .get(topic);
+            ConfigEntry retention = settings.get(TopicConfig.RETENTION_MS_CONFIG);
+            return retention.isDefault()
+                    ? Expiry.NEVER
+                    : Expiry.of(
+                            Long.parseLong(retention.value()),
+                            settings.get(TopicConfig.CLEANUP_POLICY_CONFIG)
+                                    .value()
+                                    .contains(TopicConfig.CLEANUP_POLICY_DELETE),
+                            settings.get(TopicConfig.MESSAGE_TIMESTAMP_TYPE_CONFIG)
+                                    .value()
+                                    .equals("LogAppendTime"));
+        } catch (AuthorizationException | UnknownTopicOrPartitionException unknown) {
+            // Writing needs no right to read the settings. The broker then counts such records, and logs a warning.
+            return Expiry.NEVER;
         }
     }
 

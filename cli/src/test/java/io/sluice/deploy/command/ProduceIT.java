@@ -63,6 +63,30 @@ class ProduceIT {
     }
 
     @Test
+    void aRecordThatASetRetentionHasExpiredIsRefused() {
+        String lines = "{\"value\":\"new\"}\n{\"value\":\"old\",\"timestamp\":1000}\n";
+        cli.out("topics", "create", "hourly", "-c", "retention.ms=3600000");
+        cli.out(
+                "topics",
+                "create",
+                "stamped",
+                "-c",
+                "retention.ms=3600000",
+                "-c",
+                "message.timestamp.type=LogAppendTime");
+
+        Said said = cli.run(lines, "produce", "hourly", "--format", "json");
+
+        assertThat(said.exitCode()).isEqualTo(1);
+        assertThat(said.err())
+                .isEqualTo(
+                        "sluice: line 2: its timestamp 1000 (1970-01-01T00:00:01Z) is older than retention.ms=3600000"
+                                + " of the topic hourly allows, so it would be deleted at once; raise retention.ms, or leave"
+                                + " out the timestamp; nothing was written\n");
+        assertThat(cli.run(lines, "produce", "stamped", "--format", "json")).isEqualTo(new Said(0, "", ""));
+    }
+
+    @Test
     void withoutALineNothingIsCreated() {
         assertThat(cli.run("", "produce", "unborn")).isEqualTo(new Said(0, "", ""));
         assertThat(cli.run("{", "produce", "unborn", "--format", "json").exitCode())

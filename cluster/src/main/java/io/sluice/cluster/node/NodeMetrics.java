@@ -189,5 +189,9 @@ final class NodeMetrics {
                 "log.producers.evicted",
                 "idempotent producers forgotten because there were too many (sluice.producers.max.per.partition)",
                 meters.producersEvicted);
+        published.counter(
+                "retention.expired.arrivals",
+                "records that were accepted although retention.ms had already expired them",
+                meters.expiredOnArrival);
     }
 }

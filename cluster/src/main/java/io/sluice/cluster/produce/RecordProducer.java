@@ -13,6 +13,7 @@ import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogConfig;
+import io.sluice.log.retention.Expiry;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 /** Puts records into the partitions of topics, wherever those are led and however the records came. Any thread. */
 public final class RecordProducer {
@@ -38,15 +40,15 @@ public final class RecordProducer {
     private final AtomicInteger turn = new AtomicInteger();
 
     /** To look a topic's configuration up takes longer than to write a record. */
-    private volatile BatchLimits limits = new BatchLimits(null);
+    private volatile KnownConfigs known = new KnownConfigs(null);
 
     /** What topics take, as one state of the metadata says. */
-    private static final class BatchLimits {
+    private static final class KnownConfigs {
         private final MetadataImage image;
-        private final Map<UUID, Long> bytes = new ConcurrentHashMap<>();
+        private final Map<UUID, LogConfig> byTopic = new ConcurrentHashMap<>();
 
         /** @param image null for none */
-        private BatchLimits(MetadataImage image) {
+        private KnownConfigs(MetadataImage image) {
             this.image = image;
         }
     }
@@ -112,7 +114,12 @@ public final class RecordProducer {
     public ProduceRequest prepare(TopicInfo topic, List<ProducerRecord> records, ProducerIdentity producer) {
         if (producer instanceof IdempotentProducer named) {
             ProduceRequest request = ProduceRequest.of(
-                    partition -> writer(topic, partition, named),
+                    partition -> writer(
+                            topic,
+                            partition,
+                            leader -> named.mayRestart()
+                                    ? new NamedAppend(leader, named, isGapless(topic), background)
+                                    : leader.writer()),
                     topic,
                     records,
                     named,
@@ -133,7 +140,7 @@ public final class RecordProducer {
      */
     ProduceRequest prepare(TopicInfo topic, List<ProducerRecord> records, ProducerIdentity producer, int keyless) {
         return ProduceRequest.of(
-                partition -> leaders.of(topic, partition).writer(),
+                partition -> writer(topic, partition, Leaders.Leader::writer),
                 topic,
                 records,
                 producer,
@@ -154,9 +161,17 @@ public final class RecordProducer {
                 clock.millis());
     }
 
-    private ProduceRequest.Writer writer(TopicInfo topic, int partition, IdempotentProducer named) {
+    private ProduceRequest.Writer writer(
+            TopicInfo topic, int partition, Function<Leaders.Leader, ProduceRequest.Writer> writers) {
         Leaders.Leader leader = leaders.of(topic, partition);
-        return named.mayRestart() ? new NamedAppend(leader, named, isGapless(topic), background) : leader.writer();
+        return new ExpiryCheck(topic.name(), Expiry.of(config(topic)), leader.lookups(), background)
+                .before(writers.apply(leader));
+    }
+
+    /** Takes a client's own batches for a partition that this node leads. */
+    public PartitionSink sink(TopicInfo topic, PartitionHandle leader) {
+        return new ExpiryCheck(topic.name(), Expiry.of(config(topic)), lookup -> lookUp(leader, lookup), background)
+                .before(PartitionSink.of(leader), clock.millis());
     }
 
     private static boolean isGapless(TopicInfo topic) {
@@ -190,23 +205,27 @@ public final class RecordProducer {
 
     /** Largest batch that a topic takes. */
     public long batchBytesMax(TopicInfo topic) {
+        LogConfig config = config(topic);
+        return Math.min(config.maxMessageBytes(), config.segmentBytes());
+    }
+
+    private LogConfig config(TopicInfo topic) {
         MetadataImage image = node.metadata();
-        BatchLimits known = limits;
-        if (known.image != image) {
-            known = new BatchLimits(image);
-            limits = known;
+        KnownConfigs current = known;
+        if (current.image != image) {
+            current = new KnownConfigs(image);
+            known = current;
         }
-        Long bytes = known.bytes.get(topic.id());
-        if (bytes == null) {
+        LogConfig config = current.byTopic.get(topic.id());
+        if (config == null) {
             // The topic may be that of an earlier image.
             TopicInfo now = image.topic(topic.name())
                     .filter(same -> same.id().equals(topic.id()))
                     .orElse(topic);
-            LogConfig config = configs.effective(image, now);
-            bytes = (long) Math.min(config.maxMessageBytes(), config.segmentBytes());
-            known.bytes.put(topic.id(), bytes);
+            config = configs.effective(image, now);
+            current.byTopic.put(topic.id(), config);
         }
-        return bytes;
+        return config;
     }
 
     /** One that is led here, if there is one. */

@@ -9,7 +9,6 @@ import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.produce.Acks;
 import io.sluice.cluster.produce.AppendOutcome;
 import io.sluice.cluster.produce.IdempotentBatches;
-import io.sluice.cluster.produce.PartitionSink;
 import io.sluice.cluster.produce.RecordProducer;
 import io.sluice.cluster.produce.TransactionalProducer;
 import io.sluice.cluster.quota.QuotaType;
@@ -83,7 +82,7 @@ public final class BatchRoutes implements Routes {
             throw Problem.of(ProblemKind.FORBIDDEN, "Batches of a transaction need the parameter writer.")
                     .asException();
         }
-        return PartitionSink.of(finder.led(topic, partition))
+        return producer.sink(topic, finder.led(topic, partition))
                 .append(batches, enrolment, acks, timeoutMs)
                 .thenApply(written -> answer(acks, written));
     }

@@ -242,6 +242,51 @@ class RestProducingIT {
     }
 
     @Test
+    void whatASetRetentionHasExpiredIsRefusedUnlessItIsARetry() throws Exception {
+        // Given
+        NODE.create("hourly", 1);
+        String path = "/v1/topics/hourly/records";
+        String old = "[{\"value\": \"new\"}, {\"value\": \"old\", \"timestamp\": 1000}]";
+        json(web.send("POST", path + "?producer=import&sequence=0", old), 200);
+        json(sendBatches("hourly", "", batch(ProducerStates.FIRST_NAMED_ID, 0, 0)), 200);
+        NODE.produce("hourly", "[{\"value\": \"keeps the segment\"}]");
+
+        // When
+        json(web.send("PATCH", "/v1/topics/hourly", "{\"configs\": {\"retention.ms\": 3600000}}"), 200);
+
+        // Then
+        for (String query : List.of("", "?producer=import&sequence=2", "?producer=other&sequence=0")) {
+            assertThat(problem(web.send("POST", path + query, old), 422, "refused-record")
+                            .path("detail")
+                            .asText())
+                    .startsWith("Record 1 is refused: its timestamp 1000 ")
+                    .contains("retention.ms=3600000 of the topic hourly");
+        }
+        assertThat(problem(sendBatches("hourly", "", BatchBuilder.create()), 422, "refused-record")
+                        .path("detail")
+                        .asText())
+                .startsWith("Batch 0 is refused");
+        assertThat(json(web.send("POST", path + "?producer=import&sequence=0", old), 200)
+                        .findValuesAsText("duplicate"))
+                .containsExactly("true", "true");
+        assertThat(json(sendBatches("hourly", "", batch(ProducerStates.FIRST_NAMED_ID, 0, 0)), 200)
+                        .path("again")
+                        .asBoolean())
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cleanup.policy, compact", "message.timestamp.type, LogAppendTime"})
+    void aRetentionThatIgnoresTheTimestampRefusesNothing(String setting, String value) throws Exception {
+        String topic = "{\"name\": \"%s\", \"configs\": {\"retention.ms\": 3600000, \"%s\": \"%s\"}}";
+        json(web.send("POST", "/v1/topics", topic.formatted(value, setting, value)), 201);
+
+        JsonNode results = NODE.produce(value, "[{\"key\": \"k\", \"timestamp\": 1000}]");
+
+        assertThat(results.at("/0/offset").asInt(-1)).isZero();
+    }
+
+    @Test
     void batchesThatAreThereInPartAreCompletedAndAnsweredOneByOne() throws Exception {
         NODE.create("batch-again", 1);
         long producer = ProducerStates.FIRST_NAMED_ID;

@@ -93,6 +93,17 @@ class ProduceNodeIT {
         }
     }
 
+    @Test
+    void aRecordThatASetRetentionHasExpiredIsRefused() throws Exception {
+        Web.json(
+                shared.send("POST", "/v1/topics", "{\"name\":\"hourly\",\"configs\":{\"retention.ms\":3600000}}"), 201);
+        try (TestSocket socket = open(shared, FrameFormat.JSON)) {
+            socket.send("{\"type\":\"produce\",\"id\":\"1\",\"topic\":\"hourly\",\"records\":[{\"v\":\"x\",\"t\":5}]}");
+
+            assertThat(socket.expect("error").toString()).contains("REFUSED_RECORD", "retention.ms=3600000");
+        }
+    }
+
     private static String named(int sequence, int count) {
         StringBuilder frame = new StringBuilder("{\"type\":\"produce\",\"id\":\"" + sequence
                 + "\",\"topic\":\"orders\",\"producer\":\"till-4\",\"sequence\":" + sequence + ",\"records\":[");

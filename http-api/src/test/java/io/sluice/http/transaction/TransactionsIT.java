@@ -234,6 +234,16 @@ class TransactionsIT {
     }
 
     @Test
+    void aRecordThatASetRetentionHasExpiredIsRefused() throws Exception {
+        json(post("/v1/topics", "'name': '@-hourly', 'configs': {'retention.ms': 3600000}"), 201);
+
+        JsonNode refused =
+                problem(commit(open(), "'records': [{'topic': '@-hourly', 'timestamp': 1000}]"), 422, "refused-record");
+
+        assertThat(refused.path("detail").asText()).contains(name + "-hourly-0", "retention.ms=3600000");
+    }
+
+    @Test
     void oneRefusedRecordAbortsTheOthersAndThePositions() throws Exception {
         json(post("/v1/topics", "'name': '@-table', 'configs': {'cleanup.policy': 'compact'}"), 201);
 

@@ -21,6 +21,7 @@ import io.sluice.log.segment.SegmentSet;
 import io.sluice.log.transaction.AbortedTransactions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.slf4j.Logger;
@@ -104,9 +105,19 @@ public final class LogWriter {
         segments.holesChanged();
         segments.setUndecided(replay.undecided());
         producers = replay.producers();
-        preparation = new Preparation(context.decompressors(), producers, context.clock());
+        preparation = new Preparation(context.decompressors(), producers, context.clock(), this::expiredOnArrival);
         pending = preparation.pending();
         rewind();
+    }
+
+    /** The folder above that of a partition has the name of its topic. */
+    private void expiredOnArrival(int records) {
+        Path topic = folder.path().resolve("..").normalize();
+        context.meters()
+                .expiredOnArrival(
+                        String.valueOf(topic.getFileName()),
+                        records,
+                        context.clock().millis());
     }
 
     public long logEndOffset() {

@@ -16,11 +16,13 @@ import io.sluice.log.batch.NativeLibraryException;
 import io.sluice.log.producer.MarkerCheck;
 import io.sluice.log.producer.ProducerStates;
 import io.sluice.log.producer.Verdict;
+import io.sluice.log.retention.Expiry;
 import io.sluice.log.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.IntConsumer;
 
 /**
  * Makes requests ready to be written: checks their batches, asks the producers' states, gives offsets and times, decides
@@ -40,6 +42,7 @@ public final class Preparation {
     private final PendingAppends pending = new PendingAppends();
 
     private final InstantSource clock;
+    private final IntConsumer onExpired;
 
     private Segment active;
     private long nextOffset;
@@ -53,8 +56,11 @@ public final class Preparation {
     /** Time of the first batch, as its records say; {@link #UNKNOWN} until it is asked for. */
     private long segmentFirstMs;
 
-    public Preparation(Decompressors decompressors, ProducerStates producers, InstantSource clock) {
+    /** @param onExpired is told how many records of a client are accepted although the retention has expired them */
+    public Preparation(
+            Decompressors decompressors, ProducerStates producers, InstantSource clock, IntConsumer onExpired) {
         this.clock = clock;
+        this.onExpired = onExpired;
         this.decompressors = decompressors;
         this.checks = new AppendChecks(decompressors);
         this.producers = producers;
@@ -247,6 +253,7 @@ public final class Preparation {
                     logAppendTimeMs >= 0 ? logAppendTimeMs : BatchHeader.baseTimestamp(batches, batches.position());
         }
         pending.addBuffer(batches.duplicate(), roll);
+        Expiry expiry = Expiry.of(config);
         for (int at = batches.position(); at < batches.limit(); ) {
             int size = (int) BatchHeader.sizeInBytes(batches, at);
             int lastDelta = BatchHeader.lastOffsetDelta(batches, at);
@@ -256,6 +263,9 @@ public final class Preparation {
                 BatchHeader.stampPlace(batches, at, nextOffset, leaderEpoch);
                 if (logAppendTimeMs >= 0) {
                     BatchHeader.stampLogAppendTime(batches, at, logAppendTimeMs);
+                }
+                if (origin != AppendOrigin.COORDINATOR && expiry.covers(BatchHeader.maxTimestamp(batches, at), nowMs)) {
+                    onExpired.accept(lastDelta + 1);
                 }
             }
             pending.addBatch(
