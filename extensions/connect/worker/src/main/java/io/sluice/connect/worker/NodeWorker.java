@@ -77,7 +77,7 @@ final class NodeWorker {
                 new CompactedTopics(herder.connectMetrics().metrics()));
         var topics = new SourceTopics(settings);
         ((PluginScan.Scanned) plugins).taskFactory =
-                (type, tasks) -> GuardedSinkTask.around(sources.newTask(type, tasks, truncates, topics));
+                (type, tasks) -> GuardedSinkTask.around(topics.around(type, sources.newTask(type, tasks, truncates)));
         new Connect<>(herder, server).start();
         sources.startMonitor();
 

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -52,9 +51,7 @@ final class CheckedTask extends SourceTask {
     private final SourceMonitor monitor;
     private final UnsentRecords unsent;
     private final TruncateFilter truncates;
-    private final SourceTopics topics;
     private final boolean isRestored;
-    private final Set<String> written = ConcurrentHashMap.newKeySet();
     private final Map<String, String> forDebezium = new HashMap<>();
     private final Set<String> writers = new HashSet<>();
 
@@ -77,7 +74,6 @@ final class CheckedTask extends SourceTask {
             SourceMonitor monitor,
             UnsentRecords unsent,
             TruncateFilter truncates,
-            SourceTopics topics,
             boolean isRestored) {
         this.tasks = tasks;
         this.stream = tasks.get();
@@ -85,7 +81,6 @@ final class CheckedTask extends SourceTask {
         this.monitor = monitor;
         this.unsent = unsent;
         this.truncates = truncates;
-        this.topics = topics;
         this.isRestored = isRestored;
     }
 
@@ -294,9 +289,6 @@ final class CheckedTask extends SourceTask {
 
     @Override
     public void commitRecord(SourceRecord record, RecordMetadata metadata) throws InterruptedException {
-        if (metadata != null && written.add(metadata.topic())) {
-            topics.keep(settings, metadata.topic());
-        }
         if (record instanceof AddedSnapshot.Row row) {
             row.committed();
         } else {

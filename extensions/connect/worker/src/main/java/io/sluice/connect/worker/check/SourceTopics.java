@@ -7,12 +7,15 @@ import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.connect.connector.Task;
+import org.apache.kafka.connect.source.SourceTask;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +25,10 @@ public final class SourceTopics {
     private static final ConfigEntry FOR_EVER = new ConfigEntry("retention.ms", "-1");
     private static final String OF_NEW_TOPICS = "topic.creation.default.";
 
+    /** The classes of the sources that copy tables or collections, and those of their tasks. Connect also accepts short names. */
+    private static final Pattern COPYING = Pattern.compile("io\\.debezium\\.connector\\.(?!jdbc\\.).*"
+            + "|(Postgres|MySql)(Connector)?|(io\\.sluice\\.connectors\\.mongodb\\.)?MongoSource(Connector|Task)?");
+
     private final Executor background = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("source-topics").daemon().factory());
     private final Map<String, String> connection;
@@ -30,11 +37,9 @@ public final class SourceTopics {
         connection = Utils.entriesWithPrefix(worker, "admin.");
     }
 
-    /** Returns the settings with which a connector runs. Those of Debezium's sources gain defaults for their new topics. */
+    /** Returns the settings with which a connector runs. Those of a copying source gain defaults for their new topics. */
     public static Map<String, String> withDefaults(Map<String, String> settings) {
-        DebeziumSettings source = new DebeziumSettings(settings);
-        if (!source.isDebezium()
-                && !source.get("connector.class", "").matches("io\\.debezium\\.connector\\.(?!jdbc\\.).*")) {
+        if (!copiesTables(new DebeziumSettings(settings).get("connector.class", ""))) {
             return settings;
         }
         Map<String, String> all = new HashMap<>(settings);
@@ -45,8 +50,19 @@ public final class SourceTopics {
         return all;
     }
 
+    static boolean copiesTables(String className) {
+        return COPYING.matcher(className).matches();
+    }
+
+    /** Returns other tasks than those of a copying source as they are. */
+    public Task around(Class<?> type, Task task) {
+        return task instanceof SourceTask source && copiesTables(type.getName())
+                ? new FirstWrites(source, (settings, topic) -> keep(new DebeziumSettings(settings), topic))
+                : task;
+    }
+
     /** A reader or an earlier version may have created the topic. It gets the retention too, unless one was chosen. Does not block. */
-    void keep(DebeziumSettings source, String topic) {
+    private void keep(DebeziumSettings source, String topic) {
         if (source.get(OF_NEW_TOPICS + FOR_EVER.name(), FOR_EVER.value()).equals(FOR_EVER.value())) {
             background.execute(() -> setRetention(source, topic));
         }

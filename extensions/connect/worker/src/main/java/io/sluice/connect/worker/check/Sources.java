@@ -46,9 +46,9 @@ public final class Sources {
     }
 
     /** Returns one of the plugin's own tasks, or a checked one around those of Debezium. */
-    public Task newTask(Class<?> type, Supplier<Task> tasks, TruncateFilter truncates, SourceTopics topics) {
+    public Task newTask(Class<?> type, Supplier<Task> tasks, TruncateFilter truncates) {
         return TASKS.contains(type.getName())
-                ? new CheckedTask(() -> (SourceTask) tasks.get(), store, monitor, unsent, truncates, topics, isRestored)
+                ? new CheckedTask(() -> (SourceTask) tasks.get(), store, monitor, unsent, truncates, isRestored)
                 : tasks.get();
     }
 

@@ -28,7 +28,6 @@ class CheckedTaskTest {
                 new SourceMonitor(null, null),
                 new UnsentRecords(),
                 new TruncateFilter(null, null),
-                new SourceTopics(Map.of()),
                 false);
 
         // When
