@@ -26,6 +26,7 @@ record DeliveryJson(Encoding key, Encoding value) {
                 .orElseGet(() -> ByteString.fromString("{\"records\":[]}\n"));
     }
 
+    /** Each event ends with two line feeds, and has no other. */
     ByteString events(LeaseId lease, Deliveries deliveries) {
         return write(lease, deliveries, "data: ", "\n\ndata: ", "\n\n");
     }

@@ -41,13 +41,11 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
 
 /** A queue as server-sent events. The worker acknowledges with separate requests, and the end of the stream releases the rest. */
 final class QueueStreams {
     private static final ByteString OPENING = ByteString.fromString("retry: 500\n\n");
     private static final ByteString COMMENT = ByteString.fromString(":\n\n");
-    private static final int PIECE_BYTES = 16 << 10;
 
     private final Node node;
     private final Queues queues;
@@ -110,11 +108,14 @@ final class QueueStreams {
         });
         Source<ByteString, ?> events = deliveries(worker, window)
                 .via(StreamGuard.requiring(exchange.caller(), Operation.READ, QueueRoutes.resources(exchange, topics)))
-                .map(found -> {
+                .mapConcat(found -> {
                     worker.sent();
-                    return json.events(lease, found);
+                    return EventPiece.cut(json.events(lease, found), found.records());
                 })
-                .mapConcat(QueueStreams::pieces);
+                .map(piece -> {
+                    worker.drainedThrough(piece.lastOffset());
+                    return piece.bytes();
+                });
         return worker.started()
                 .thenApply(nothing -> response(exchange, events, worker, over))
                 .whenComplete((response, failure) -> {
@@ -151,14 +152,6 @@ final class QueueStreams {
                         return found.map(deliveries -> Pair.create(worker, deliveries));
                     });
         });
-    }
-
-    /** The connection buffers a few elements. As small copies they hold little, and demand tells that the events have left. */
-    private static Iterable<ByteString> pieces(ByteString events) {
-        return () -> IntStream.iterate(0, from -> from < events.length(), from -> from + PIECE_BYTES)
-                .<ByteString>mapToObj(
-                        from -> events.slice(from, from + PIECE_BYTES).compact())
-                .iterator();
     }
 
     private HttpResponse response(

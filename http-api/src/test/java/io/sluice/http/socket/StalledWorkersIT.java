@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,10 +46,15 @@ class StalledWorkersIT {
         web = Web.start(data, Map.of("log.dirs", data.toString(), "sluice.subscription.memory.bytes", "33554432"));
         queue("large", WORKERS, "x".repeat(JOB_BYTES));
         queue("small", 1, "job");
+        queue("mixed", 1, "earlier");
+        String batch = "[{\"value\":\"beside\"},{\"value\":\"" + "x".repeat(JOB_BYTES) + "\"}]";
+        Web.json(web.send("POST", "/v1/topics/mixed/records", batch), 200);
 
         // When
-        for (int i = 0; i < WORKERS; i++) {
-            stall(overWebSocket);
+        stall(overWebSocket, "mixed", 3);
+        await().until(() -> web.metric("sluice.queue.memory.bytes") >= JOB_BYTES);
+        for (int i = 1; i < WORKERS; i++) {
+            stall(overWebSocket, "large", 1);
         }
 
         // Then
@@ -63,6 +69,16 @@ class StalledWorkersIT {
             socket.close();
         }
         await().until(() -> lease("large").findValuesAsText("count").contains("1"));
+        // Only the jobs that the socket has taken have used an attempt. A frame is of no use until it is whole.
+        Map<Long, Integer> counts = new TreeMap<>();
+        await().until(() -> {
+            lease("mixed")
+                    .get("records")
+                    .forEach(job -> counts.putIfAbsent(
+                            job.get("offset").asLong(), job.get("count").asInt()));
+            return counts.size() == 3;
+        });
+        assertThat(counts.values()).containsExactly(2, overWebSocket ? 1 : 2, 1);
         stalled.get(0).close();
         stalled.get(1).close();
         await().until(() -> web.metric("sluice.queue.memory.bytes") == 0);
@@ -81,14 +97,17 @@ class StalledWorkersIT {
         return Web.json(web.send("POST", "/v1/queues/" + name + "/lease", body), 200);
     }
 
-    private void stall(boolean overWebSocket) throws IOException {
+    private void stall(boolean overWebSocket, String queue, int window) throws IOException {
         Socket socket = new Socket();
         stalled.add(socket);
         socket.setReceiveBufferSize(4_096);
         socket.connect(
                 new InetSocketAddress(web.uri("/").getHost(), web.uri("/").getPort()));
         if (!overWebSocket) {
-            write(socket, "GET /v1/queues/large/stream?topics=large HTTP/1.1\r\nHost: localhost\r\n\r\n");
+            write(
+                    socket,
+                    "GET /v1/queues/" + queue + "/stream?topics=" + queue + "&max=" + window
+                            + " HTTP/1.1\r\nHost: localhost\r\n\r\n");
             return;
         }
         write(
@@ -100,8 +119,8 @@ class StalledWorkersIT {
         while (answer.indexOf("\r\n\r\n") < 0) {
             answer.append((char) socket.getInputStream().readNBytes(1)[0]);
         }
-        String frame =
-                "{'type':'subscribe','id':'q','topics':['large'],'from':{'share':'large'},'credit':{'records':1}}";
+        String frame = "{'type':'subscribe','id':'q','topics':['%s'],'from':{'share':'%s'},'credit':{'records':%d}}"
+                .formatted(queue, queue, window);
         // A text frame of less than 126 bytes, whose mask of zeros changes nothing.
         write(socket, "\u0081" + (char) (0x80 | frame.length()) + "\0\0\0\0" + frame.replace('\'', '"'));
     }

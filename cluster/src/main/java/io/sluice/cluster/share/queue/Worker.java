@@ -55,6 +55,12 @@ public final class Worker {
     /** The latest acquisition, until its records go to the client; otherwise null. */
     private volatile PendingFetch.Granted unsent;
 
+    /** The acquisition that is sent, until the socket has taken all its records; otherwise null. */
+    private volatile PendingFetch.Granted undrained;
+
+    /** The first offset of {@link #undrained} whose record the socket has not taken in full. */
+    private volatile long firstUndrained;
+
     private boolean interrupted;
     private boolean closed;
     private CompletableFuture<?> taking = CompletableFuture.completedFuture(null);
@@ -210,11 +216,19 @@ public final class Worker {
 
     /** The records of the latest {@link #take} go to the client, so their delivery counts from now on. */
     public void sent() {
+        firstUndrained = 0;
+        undrained = unsent;
         unsent = null;
+    }
+
+    /** The socket has taken the records that were {@link #sent} up to this one, so a program may have got them. */
+    public void drainedThrough(long offset) {
+        firstUndrained = offset + 1;
     }
 
     /** The socket has taken the records that were {@link #sent}, so they need no memory any more. */
     public void drained() {
+        undrained = null;
         if (unsent == null) {
             memory.release();
         }
@@ -232,8 +246,20 @@ public final class Worker {
                 "the worker has stalled, and others need its memory (sluice.subscription.memory.bytes)");
     }
 
+    /** No program has got the records that the socket has not taken. The others count, because one may have stalled it. */
     private void evict() {
-        close(true);
+        PendingFetch.Granted stuck = undrained;
+        long first = firstUndrained;
+        if (stuck != null) {
+            undo(
+                    stuck.partition().key,
+                    stuck.acquired().ranges().stream()
+                            .filter(range -> range.last() >= first)
+                            .map(range -> new AcquiredRange(
+                                    Math.max(first, range.first()), range.last(), range.deliveryCount()))
+                            .toList());
+        }
+        close();
         evicted.complete(null);
     }
 
