@@ -40,7 +40,9 @@ public final class MirrorCommand {
                     "state",
                     isDamaged && state.isRunning() ? "damaged" : state.word(),
                     "error",
-                    isDamaged && state.error() == null ? state.damage().get(0) : state.error());
+                    state.error() == null && !state.warnings().isEmpty()
+                            ? state.warnings().getFirst()
+                            : state.error());
             json.add(fields);
             table.row(fields.values().toArray());
             fields.put("damage", state.damage());

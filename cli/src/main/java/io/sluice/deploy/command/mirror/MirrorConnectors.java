@@ -25,10 +25,17 @@ record MirrorConnectors(ConnectClient client, String name) {
      * Of both connectors together.
      *
      * @param error null unless it has failed
-     * @param damage what the worker has found last, which may be ten seconds old
+     * @param warnings what the worker has found last, which may be ten seconds old
      * @param isPending whether the word and the error may be those from before a change
      */
-    record State(String word, String error, List<String> damage, boolean isPending) {
+    record State(String word, String error, List<String> warnings, boolean isPending) {
+        /** The warnings about damaged copies, for which {@code status} knows the repair. */
+        List<String> damage() {
+            return warnings.stream()
+                    .filter(line -> line.contains("sluice mirror status"))
+                    .toList();
+        }
+
         boolean isRunning() {
             return word.equals("running");
         }
@@ -49,7 +56,7 @@ record MirrorConnectors(ConnectClient client, String name) {
     }
 
     private static State state(List<JsonNode> connectors) {
-        List<String> damage = connectors.stream()
+        List<String> warnings = connectors.stream()
                 .flatMap(connector -> connector.path("warnings").valueStream())
                 .map(JsonNode::asText)
                 .toList();
@@ -58,7 +65,7 @@ record MirrorConnectors(ConnectClient client, String name) {
         List<String> states = new ArrayList<>();
         for (JsonNode connector : connectors) {
             if (connector.path("state").asText().equals("FAILED")) {
-                return new State("failed", connector.path("error").asText(null), damage, isPending);
+                return new State("failed", connector.path("error").asText(null), warnings, isPending);
             }
             states.add(connector.path("state").asText());
             connector
@@ -69,7 +76,7 @@ record MirrorConnectors(ConnectClient client, String name) {
                 .filter(state -> !state.equals("RUNNING"))
                 .findFirst()
                 .orElse(connectors.size() < 2 ? "incomplete" : "running");
-        return new State(word.toLowerCase(Locale.ROOT), null, damage, isPending);
+        return new State(word.toLowerCase(Locale.ROOT), null, warnings, isPending);
     }
 
     /** Fails if there is no such mirror. */

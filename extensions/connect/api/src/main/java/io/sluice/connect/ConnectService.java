@@ -62,7 +62,7 @@ public final class ConnectService implements Service.Instance {
         this.stored = new StoredConnectors(node, context);
         this.restarter = new TaskRestarter(node, proxy, context);
         this.mirrorAges = new MirrorAges(proxy, context);
-        this.health = new ConnectorHealth(node, proxy, mirrorAges::damages, context);
+        this.health = new ConnectorHealth(node, proxy, mirrorAges::warnings, context);
     }
 
     /** This node's worker. */

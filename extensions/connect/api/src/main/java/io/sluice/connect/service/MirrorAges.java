@@ -18,12 +18,15 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The age of the oldest record that each mirror has not copied, and its damaged copies. The worker that has a mirror's
+ * The age of the oldest record that each mirror has not copied, and its warnings. The worker that has a mirror's
  * connector measures them, because only a worker can log in to the source. Thread-safe.
  */
 public final class MirrorAges {
+    private static final Logger LOG = LoggerFactory.getLogger(MirrorAges.class);
     private static final long INTERVAL_MS = 10_000;
     private static final String MIRROR = "sluice.mirror";
 
@@ -32,7 +35,7 @@ public final class MirrorAges {
         volatile long dueMs = Long.MIN_VALUE;
         volatile boolean isHere;
         volatile double ageMs = Double.NaN;
-        volatile ArrayNode damage = JsonNodeFactory.instance.arrayNode();
+        volatile ArrayNode warnings = JsonNodeFactory.instance.arrayNode();
 
         Measurement(String mirror) {
             this.mirror = mirror;
@@ -67,10 +70,10 @@ public final class MirrorAges {
     }
 
     /** In the form of a worker's reports about its tasks. */
-    public ArrayNode damages() {
+    public ArrayNode warnings() {
         ArrayNode reports = JsonNodeFactory.instance.arrayNode();
         byConnector.forEach((connector, measurement) ->
-                reports.addObject().put("connector", connector).set("warnings", measurement.damage));
+                reports.addObject().put("connector", connector).set("warnings", measurement.warnings));
         return reports;
     }
 
@@ -90,6 +93,13 @@ public final class MirrorAges {
                 .toList());
     }
 
+    private static void logNew(Measurement measurement, ArrayNode warnings) {
+        warnings.valueStream()
+                .filter(line -> measurement.warnings.valueStream().noneMatch(line::equals))
+                .forEach(line -> LOG.warn(
+                        "mirror {}: {}", measurement.mirror, line.asText().replaceAll("\\p{Cc}", " ")));
+    }
+
     private void measureIfDue(String connector, Measurement measurement) {
         if (clock.millis() < measurement.dueMs) {
             return;
@@ -104,10 +114,11 @@ public final class MirrorAges {
                             failure == null && answer.status() == 200 ? answer.body() : MissingNode.getInstance();
                     measurement.ageMs = report.path("ageMs").asDouble(Double.NaN);
                     // A source that does not answer repairs no copy, so the last finding stays.
-                    if (report.path("damage") instanceof ArrayNode damage) {
-                        measurement.damage = damage;
+                    if (report.path("warnings") instanceof ArrayNode warnings) {
+                        logNew(measurement, warnings);
+                        measurement.warnings = warnings;
                     } else if (!measurement.isHere) {
-                        measurement.damage = JsonNodeFactory.instance.arrayNode();
+                        measurement.warnings = JsonNodeFactory.instance.arrayNode();
                     }
                     measurement.dueMs = clock.millis() + (measurement.isHere ? INTERVAL_MS : 0);
                 });

@@ -16,6 +16,8 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.connect.mirror.MirrorSourceConfig;
 import org.apache.kafka.connect.mirror.ReplicationPolicy;
 import org.slf4j.Logger;
@@ -85,10 +87,14 @@ final class Clusters implements AutoCloseable {
         return starts;
     }
 
-    /** The source's default retention keeps the records from these offsets on. */
-    void commit(Map<TopicPartition, Long> next) throws InterruptedException {
+    /**
+     * The source's default retention keeps the records from these offsets on.
+     *
+     * @return a warning if the source has refused. A source that does not answer shows in the mirror's age
+     */
+    Optional<String> commit(Map<TopicPartition, Long> next) throws InterruptedException {
         if (group == null || next.isEmpty()) {
-            return;
+            return Optional.empty();
         }
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         next.forEach((partition, offset) -> offsets.put(partition, new OffsetAndMetadata(offset)));
@@ -97,7 +103,19 @@ final class Clusters implements AutoCloseable {
             source.alterConsumerGroupOffsets(group, offsets, options).all().get();
         } catch (ExecutionException e) {
             LOG.info("The mirror {} cannot commit to the group {} of its source: {}", alias, group, e.getMessage());
+            return refusal(group, e.getCause());
         }
+        return Optional.empty();
+    }
+
+    static Optional<String> refusal(String group, Throwable cause) {
+        return cause instanceof RetriableException
+                ? Optional.empty()
+                : Optional.of("The source's retention does not know how far the mirror has come, because "
+                        + (cause instanceof AuthorizationException
+                                ? "its user may not commit there; allow it READ on the group " + group
+                                        + " and the topics"
+                                : "the source refuses commits to the group " + group + ": " + cause.getMessage()));
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
@@ -32,7 +33,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * {@code GET /sluice/mirror-age?connector=NAME}: the age of the oldest record that a mirror has not copied and its
- * damaged copies, or 204 if another worker has the connector. MirrorMaker's own metrics cover only records that it has
+ * warnings, or 204 if another worker has the connector. MirrorMaker's own metrics cover only records that it has
  * read, so they show nothing while it is stuck. Each call also tells a source that is a Sluice how far the mirror has come.
  */
 @Path("/sluice/mirror-age")
@@ -43,9 +44,9 @@ public final class MirrorAge {
     /**
      * A member is null if it is unknown.
      *
-     * @param damage one line for each damaged copy
+     * @param warnings one line for each damaged copy, and one if the source refuses the mirror's positions
      */
-    public record Report(Long ageMs, List<String> damage) {}
+    public record Report(Long ageMs, List<String> warnings) {}
 
     @GET
     public Response get(@Context Herder herder, @QueryParam("connector") String connector) throws InterruptedException {
@@ -60,7 +61,7 @@ public final class MirrorAge {
     private static Report measure(MirrorSourceConfig config, CloseableOffsetStorageReader offsets)
             throws InterruptedException {
         String alias = config.getString("source.cluster.alias");
-        List<String> damage = null;
+        List<String> warnings = null;
         try (Consumer<byte[], byte[]> source = consumer(config)) {
             List<TopicPartition> partitions = partitions(config, source);
             Map<TopicPartition, Map<String, Object>> positions = positions(alias, partitions, offsets);
@@ -70,15 +71,17 @@ public final class MirrorAge {
             positions.forEach(
                     (partition, copied) -> next.put(partition, ((Number) copied.get("offset")).longValue() + 1));
             try (Clusters clusters = new Clusters(config)) {
-                clusters.commit(next);
-                damage = clusters.ids(partitions)
+                Optional<String> refusal = clusters.commit(next);
+                warnings = clusters.ids(partitions)
                         .map(ids -> new DamagedCopies(alias, ids, source.endOffsets(partitions)).lines(positions))
+                        .map(damage ->
+                                Stream.concat(damage.stream(), refusal.stream()).toList())
                         .orElse(null);
             }
-            return new Report(UncopiedRecords.ageMs(source, next, InstantSource.system(), TIMEOUT), damage);
+            return new Report(UncopiedRecords.ageMs(source, next, InstantSource.system(), TIMEOUT), warnings);
         } catch (KafkaException e) {
             LoggerFactory.getLogger(MirrorAge.class).info("The age of {} is unknown: {}", alias, e.toString());
-            return new Report(null, damage);
+            return new Report(null, warnings);
         }
     }
 
