@@ -45,6 +45,11 @@ public record GroupSettings(
     /** A mirror in another cluster commits its positions to a group that begins like this. */
     public static final String MIRROR_GROUPS = "__mirror-";
 
+    /** Whether a query, a sink or a mirror has this group. It needs its records also while it has no members. */
+    public static boolean isOfEngine(String group) {
+        return group.startsWith(PERMANENT_GROUPS) || group.startsWith("connect-") || group.startsWith(MIRROR_GROUPS);
+    }
+
     /** Kafka's defaults where Kafka has the key. */
     public static final GroupSettings DEFAULTS = new GroupSettings(
             6_000,

@@ -28,7 +28,8 @@ final class Dependents {
                 boolean share = listing.type().equals(Optional.of(GroupType.SHARE));
                 new AnyGroup(connection, admin, group, share).progress().forEach((partition, progress) -> {
                     if (topics.contains(partition.topic())
-                            && (isEngine(group) || progress.lag().orElse(1L) > 0)) {
+                            && (GroupSettings.isOfEngine(group)
+                                    || progress.lag().orElse(1L) > 0)) {
                         names.computeIfAbsent(partition.topic(), any -> new TreeSet<>())
                                 .add(name(group, share));
                     }
@@ -42,12 +43,6 @@ final class Dependents {
         names.forEach((topic, readers) ->
                 clauses.put(topic, ", which is read by " + ClusterStatus.some(List.copyOf(readers))));
         return clauses;
-    }
-
-    private static boolean isEngine(String group) {
-        return group.startsWith(EngineResources.QUERY_PREFIX)
-                || group.startsWith("connect-")
-                || group.startsWith(GroupSettings.MIRROR_GROUPS);
     }
 
     private static String name(String group, boolean share) {

@@ -17,10 +17,6 @@ import java.util.stream.Stream;
 
 /** Finds the groups for which the default retention waits: those with members, those of queries, sinks and mirrors, and queues. */
 final class Readings {
-    /** These begin the groups of queries, sinks and mirrors. */
-    private static final List<String> ENGINES =
-            List.of(GroupSettings.PERMANENT_GROUPS, "connect-", GroupSettings.MIRROR_GROUPS);
-
     private Readings() {}
 
     /** Of the other groups than queues, only the slowest is named for each partition. */
@@ -47,7 +43,7 @@ final class Readings {
     /** Queries, mirrors and stopped sinks have no members, so their offsets tell their topics. */
     private static Set<String> topics(Group group) {
         Set<String> subscribed = group.hasMembers() ? OffsetRemovals.subscribedTopics(group) : Set.of();
-        if (subscribed != null && ENGINES.stream().noneMatch(group.id::startsWith)) {
+        if (subscribed != null && !GroupSettings.isOfEngine(group.id)) {
             return subscribed;
         }
         Set<String> topics = new HashSet<>(subscribed == null ? Set.of() : subscribed);
