@@ -14,6 +14,7 @@ import io.sluice.cluster.group.Backlogs;
 import io.sluice.cluster.group.GroupLags;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.cluster.metrics.SubscriptionLosses;
 import io.sluice.cluster.retention.MissedRecords;
 import io.sluice.cluster.security.port.Exposure;
 import io.sluice.cluster.security.port.NodePorts;
@@ -34,6 +35,7 @@ import scala.concurrent.ExecutionContext;
 final class PeriodicTasks {
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicTasks.class);
     private static final Duration RESERVE_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration LOSSES_INTERVAL = Duration.ofSeconds(5);
     private static final Duration CLAIM_INTERVAL = Duration.ofSeconds(5);
 
     private static final Duration TIER_INTERVAL = Duration.ofSeconds(1);
@@ -73,6 +75,7 @@ final class PeriodicTasks {
         Backups backups =
                 new Backups(parts.context, parts.tier::get, parts.groups.coordinators, parts.controllers::isHere);
         every(backups.tickInterval(), backups::tick);
+        every(LOSSES_INTERVAL, new SubscriptionLosses(parts.subscriptionMeters)::check);
         watchGroups();
         watchTier();
         parts.services.started(this::every);

@@ -33,6 +33,7 @@ public final class AuditLog {
     private final AuditLimit limit;
     private final InstantSource clock;
     private final RecentDenials denials = new RecentDenials();
+    private final RefusalLog refusals = new RefusalLog();
 
     public AuditLog(MeterRegistry meters, InstantSource clock) {
         this.meters = meters;
@@ -51,11 +52,16 @@ public final class AuditLog {
         meters.counter("sluice.authorization.denied", "operation", operation.toString())
                 .increment();
         if (limit.admits(session)) {
-            LOG.info("{}{}", head("denied", session, action), decision(resource, operation, decidedBy));
+            write("denied", session, action, decision(resource, operation, decidedBy));
             if (resource instanceof Resource named && operation instanceof Operation right) {
                 denials.add(session, action, right, named, clock.millis());
             }
         }
+    }
+
+    /** For refusals and losses that are no matter of security. */
+    public RefusalLog refusals() {
+        return refusals;
     }
 
     public RecentDenials denials() {
@@ -87,7 +93,7 @@ public final class AuditLog {
     public void loginFailed(Session peer, String mechanism, String user, String reason) {
         meters.counter("sluice.authentication.failed", "mechanism", mechanism).increment();
         if (limit.admits(peer)) {
-            LOG.info("{}{}{}", head("login-failed", peer, mechanism), field("user", user), field("reason", reason));
+            write("login-failed", peer, mechanism, field("user", user) + field("reason", reason));
         }
     }
 
@@ -111,7 +117,16 @@ public final class AuditLog {
     /** A request was refused for a reason other than ACLs or credentials. */
     public void refused(Session session, String action, String reason) {
         if (limit.admits(session)) {
-            LOG.info("{}{}", head("refused", session, action), field("reason", reason));
+            write("refused", session, action, field("reason", reason));
+        }
+    }
+
+    /** A node without logins has its audit log turned off, and still refuses handshakes and foreign pages. */
+    private void write(String result, Session session, String action, String fields) {
+        if (LOG.isInfoEnabled()) {
+            LOG.info("{}{}", head(result, session, action), fields);
+        } else {
+            refusals.warn(result + " " + session.listener(), () -> head(result, session, action) + fields);
         }
     }
 

@@ -86,7 +86,9 @@ class NativeLibrariesIT {
 
             produce(node, "lz4");
             await().until(node::stderr, log -> log.contains("snappy from " + temporary));
-            assertThat(node.stderr()).containsOnlyOnce("zstd from " + temporary);
+            assertThat(node.stderr().lines())
+                    .filteredOn(line -> line.contains("zstd from " + temporary) && !line.contains("Refusing Produce"))
+                    .hasSize(1);
             assertThat(run(node, 1, "produce", "numbers", launcher.toString(), "-z", "zstd"))
                     .hasLineCount(1)
                     .contains(temporary.toString(), "-Djava.io.tmpdir");

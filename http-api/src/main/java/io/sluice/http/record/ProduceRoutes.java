@@ -31,6 +31,7 @@ import io.sluice.http.route.MemoryBudget;
 import io.sluice.http.route.PathPrefix;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
+import io.sluice.http.route.RefusedStreams;
 import io.sluice.http.route.Right;
 import io.sluice.http.route.Routes;
 import io.sluice.http.route.StreamGuard;
@@ -235,9 +236,11 @@ public final class ProduceRoutes implements Routes {
     }
 
     private static Source<ByteString, NotUsed> end(Problem problem, Exchange exchange) {
-        return problem == null
-                ? Source.empty()
-                : Source.single(lines(List.of(problem.document(PathPrefix.path(exchange.request())))));
+        if (problem == null) {
+            return Source.empty();
+        }
+        RefusedStreams.log(exchange.caller(), problem);
+        return Source.single(lines(List.of(problem.document(PathPrefix.path(exchange.request())))));
     }
 
     private CompletionStage<HttpResponse> produce(Exchange exchange, TopicInfo topic, Query query, ByteString body) {

@@ -62,6 +62,11 @@ public record Problem(ProblemKind kind, String detail, Map<String, Object> more)
                 : this;
     }
 
+    /** The detail of invalid input is left out, because it repeats that input, which may be secret. */
+    public String forLog() {
+        return kind.status() == 400 ? kind.slug() : kind.slug() + ": " + detail;
+    }
+
     public ProblemException asException() {
         return new ProblemException(this);
     }

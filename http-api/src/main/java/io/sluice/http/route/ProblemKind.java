@@ -91,6 +91,14 @@ public enum ProblemKind {
         return title;
     }
 
+    /** Whether healthy clients meet it: before a login, during a start or an election, or when they try what applies. */
+    public boolean isRoutine() {
+        return switch (this) {
+            case UNAUTHORIZED, LIVE_QUERY, TOPIC_EXISTS, LED_ELSEWHERE, NOT_READY, NO_LEADER, ENGINE_DOWN -> true;
+            default -> status == 501;
+        };
+    }
+
     /** Whether the same request may well succeed in a moment. */
     public boolean isPassing() {
         return status == 503 || status == 504 || this == OVER_QUOTA;

@@ -43,11 +43,16 @@ public final class StreamGuard<T> extends GraphStage<FlowShape<T, T>> {
         this.pauseMs = pauseMs;
     }
 
-    /** Fails with a {@link ProblemException} when the session ends or the right is lost. It checks before each element, and once a second. */
+    /**
+     * Fails with a {@link ProblemException} when the session ends or the right is lost. It checks before each element, and
+     * once a second. It logs these problems, and those of its source.
+     */
     public static <T> Flow<T, T, NotUsed> requiring(Caller caller, Operation operation, List<Resource> resources) {
-        if (caller.isPermanent()) {
-            return Flow.create();
-        }
+        Flow<T, T, NotUsed> guard = caller.isPermanent() ? Flow.create() : rights(caller, operation, resources);
+        return guard.mapError(Throwable.class, failure -> RefusedStreams.logged(caller, failure));
+    }
+
+    private static <T> Flow<T, T, NotUsed> rights(Caller caller, Operation operation, List<Resource> resources) {
         return checking(() -> {
             caller.requireSession();
             for (Resource resource : resources) {

@@ -57,7 +57,7 @@ final class Admission {
     }
 
     private String refused(String why) {
-        metrics.connectionsRefused.increment();
+        metrics.refusedConnection(why);
         return why;
     }
 

@@ -4,13 +4,15 @@ package io.sluice.http.server;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.cluster.security.RefusalLog;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** What the HTTP server counts. */
+/** What the HTTP server counts and logs. */
 final class HttpMetrics {
     private static final int CLASSES = 5;
 
     final AtomicInteger connections = new AtomicInteger();
+    final RefusalLog log = new RefusalLog();
     final Counter connectionsRefused;
     final Counter hostsRefused;
     final Counter failures;
@@ -36,6 +38,11 @@ final class HttpMetrics {
                     .description("responses by the first digit of their status")
                     .register(meters);
         }
+    }
+
+    void refusedConnection(String reason) {
+        connectionsRefused.increment();
+        log.warn(RefusalLog.causeOf(reason), () -> "Refusing an HTTP connection: " + reason);
     }
 
     void responded(int status) {

@@ -7,6 +7,7 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.scaladsl.model.ErrorInfo;
 import akka.http.scaladsl.model.StatusCode;
 import akka.http.scaladsl.settings.ServerSettings;
+import io.sluice.cluster.security.RefusalLog;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
@@ -23,6 +24,9 @@ public final class RefusedByParser extends ParsingErrorHandler {
     private static final int URI_TOO_LONG = 414;
     private static final int HEADER_TOO_LARGE = 431;
 
+    /** The servers of a process share this log, because Akka gives them one handler. */
+    private final RefusalLog refusals = new RefusalLog();
+
     private RefusedByParser() {}
 
     @Override
@@ -32,6 +36,7 @@ public final class RefusedByParser extends ParsingErrorHandler {
             case HEADER_TOO_LARGE -> " (sluice.http.header.max.bytes)";
             default -> "";
         };
+        refusals.warn(status.intValue(), () -> "Refusing a malformed HTTP request with " + status + limit);
         String summary = error.summary().isEmpty() ? status.reason() : error.summary();
         String sentence = summary.replaceAll("\\p{Cntrl}", "?") + limit + ".";
         return Answers.problem(

@@ -52,6 +52,7 @@ final class Router {
 
     private final List<Endpoint> endpoints;
     private final HttpMetrics metrics;
+    private final RefusedResponses refusals;
     private final Predicate<String> hosts;
     private final ForeignPages pages;
     private final Authenticator authenticator;
@@ -73,13 +74,14 @@ final class Router {
         this.pages = pages;
         this.authenticator = authenticator;
         this.metrics = metrics;
+        this.refusals = new RefusedResponses(this.endpoints, metrics.log);
         this.discard = discard;
     }
 
     /** Never fails. */
     CompletionStage<HttpResponse> handle(Peer peer, HttpRequest request) {
         return answer(request, document(request), () -> route(peer, request))
-                .thenApply(done -> pages.allow(request, EventSources.keep(request, counted(done))));
+                .thenApply(done -> pages.allow(request, EventSources.keep(request, counted(request, done))));
     }
 
     private static Function<Problem, HttpResponse> document(HttpRequest request) {
@@ -97,11 +99,15 @@ final class Router {
         }
         return response.handle((done, failure) -> failure == null
                         ? CompletableFuture.completedFuture(done)
-                        : discard.apply(request).thenApply(nothing -> format.apply(problem(request, failure))))
+                        : discard.apply(request).thenApply(nothing -> {
+                            Problem problem = problem(request, failure);
+                            return format.apply(problem).addAttribute(RefusedResponses.PROBLEM, problem);
+                        }))
                 .thenCompose(stage -> stage);
     }
 
-    private HttpResponse counted(HttpResponse response) {
+    private HttpResponse counted(HttpRequest request, HttpResponse response) {
+        refusals.log(request, response);
         metrics.responded(response.status().intValue());
         return response;
     }
@@ -237,7 +243,9 @@ final class Router {
             return Problem.of(ProblemKind.INTERNAL, "This node " + missing.getMessage() + ".");
         }
         metrics.failures.increment();
-        LOG.error("{} {} failed", request.method().value(), PathPrefix.path(request), cause);
+        if (metrics.log.isDue(cause.getClass())) {
+            LOG.error("{} {} failed", request.method().value(), PathPrefix.path(request), cause);
+        }
         return Problem.of(ProblemKind.INTERNAL, "The request failed because of a bug; see the node's log.");
     }
 }

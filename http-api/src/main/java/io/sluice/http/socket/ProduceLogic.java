@@ -140,6 +140,7 @@ final class ProduceLogic extends GuardedLogic {
                 if (send.frame() instanceof ServerFrame.NotProduced || send.frame() instanceof ServerFrame.Error) {
                     sockets.wrong();
                 }
+                refusals.sent(send.frame());
                 send(codec.write(send.frame()));
             } else if (effect instanceof ProduceEffect.Close close) {
                 close(close.code().code(), close.reason());

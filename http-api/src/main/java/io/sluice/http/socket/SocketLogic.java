@@ -313,6 +313,7 @@ final class SocketLogic extends GuardedLogic {
                 if (send.frame() instanceof ServerFrame.Error || send.frame() instanceof ServerFrame.QueryFailed) {
                     sockets.wrong();
                 }
+                refusals.sent(send.frame());
                 ByteString message = codec.write(send.frame());
                 if (send.frame() instanceof ServerFrame.Records
                         || send.frame() instanceof ServerFrame.Delivered

@@ -57,6 +57,8 @@ abstract class WireLogic extends TimerGraphStageLogic {
         CLOSE
     }
 
+    final SocketRefusals refusals;
+
     private final Inlet<ByteString> in;
     private final Outlet<ByteString> out;
     private final Sockets sockets;
@@ -86,6 +88,7 @@ abstract class WireLogic extends TimerGraphStageLogic {
         this.in = shape.in();
         this.out = shape.out();
         this.sockets = sockets;
+        this.refusals = new SocketRefusals(caller);
         this.format = format;
         this.text = format == FrameFormat.JSON;
         this.reader = new WireReader(maxMessageBytes, new Heard());
@@ -154,6 +157,7 @@ abstract class WireLogic extends TimerGraphStageLogic {
             return;
         }
         closing = true;
+        refusals.closed(code, reason);
         onClosing();
         waiting.add(WireWriter.close(code, reason));
         scheduleOnce(Timer.CLOSE, CLOSE_TIMEOUT);

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.security.RefusalLog;
+import io.sluice.testing.LogLines;
 import java.net.InetAddress;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class AdmissionTest {
@@ -32,6 +35,17 @@ class AdmissionTest {
                 .contains("connection_creation_rate");
         assertThat(new Admission(limits, metrics, address -> true, address -> 1).enter(HERE))
                 .isNull();
+    }
+
+    @Test
+    void refusedConnectionsAreLoggedOnce() {
+        Admission admission = admission(1, 10);
+
+        try (LogLines log = new LogLines(RefusalLog.class.getName())) {
+            IntStream.range(0, 5).forEach(attempt -> admission.enter());
+
+            assertThat(log.containing("sluice.http.connections.max")).hasSize(1);
+        }
     }
 
     @Test

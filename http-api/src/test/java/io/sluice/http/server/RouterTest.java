@@ -10,6 +10,7 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.headers.RawHeader;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.cluster.security.RefusalLog;
 import io.sluice.http.auth.OriginRule;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Endpoint;
@@ -19,6 +20,7 @@ import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.http.route.Right;
 import io.sluice.http.testing.OpenCaller;
+import io.sluice.testing.LogLines;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -83,6 +85,23 @@ class RouterTest {
     void anEndpointIsToldItsVariablesAndParameters() throws Exception {
         assertThat(json(handle(HttpRequest.GET("/things/a%20b?how=well")), 200).toString())
                 .contains("\"thing\":\"a b\"", "\"how\":\"well\"");
+    }
+
+    @Test
+    void eachCauseOfARefusalIsLoggedOnceWithoutTheClientsInput() {
+        try (LogLines log = new LogLines(RefusalLog.class.getName())) {
+            for (String secret : List.of("secret1", "secret2")) {
+                handle(HttpRequest.DELETE("/things/" + secret));
+                handle(HttpRequest.GET("/things/x?" + secret + "=" + secret));
+                handle(HttpRequest.GET("/" + secret));
+                handle(HttpRequest.GET("/things/x"));
+            }
+
+            assertThat(log.containing("Refusing"))
+                    .containsExactly(
+                            "Refusing DELETE /things/{thing} from an unknown address with 403 forbidden: Things stay.",
+                            "Refusing GET /things/{thing} from an unknown address with 400 bad-parameter");
+        }
     }
 
     @Test

@@ -6,8 +6,10 @@ import static io.sluice.http.testing.Web.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.cluster.security.RefusalLog;
 import io.sluice.http.route.Json;
 import io.sluice.http.testing.Web;
+import io.sluice.testing.LogLines;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -301,7 +303,8 @@ class StreamIT {
     @Test
     void theStreamOfATopicThatIsDeletedEndsWithAProblem() throws Exception {
         create("gone", 1);
-        try (Events events = new Events("/v1/topics/gone/stream", null)) {
+        try (LogLines log = new LogLines(RefusalLog.class.getName());
+                Events events = new Events("/v1/topics/gone/stream", null)) {
             assertThat(events.next().name()).isEqualTo("subscribed");
 
             assertThat(web.send("DELETE", "/v1/topics/gone", null).statusCode()).isEqualTo(204);
@@ -312,6 +315,10 @@ class StreamIT {
             }
             assertThat(last.data().path("type").asText()).isEqualTo("urn:sluice:problem:unknown-topic");
             assertThat(events.next()).isNull();
+            assertThat(log.containing("Ending the stream"))
+                    .singleElement()
+                    .asString()
+                    .contains("gone");
         }
     }
 }

@@ -8,9 +8,11 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.cluster.security.Identity;
+import io.sluice.cluster.security.RefusalLog;
 import io.sluice.http.socket.frame.FrameFormat;
 import io.sluice.http.socket.frame.Frames;
 import io.sluice.http.testing.OpenCaller;
+import io.sluice.testing.LogLines;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -49,6 +51,23 @@ class SocketIT {
     void stop() {
         if (server != null) {
             server.close();
+        }
+    }
+
+    @Test
+    void errorFramesAreLoggedOnceWithoutTheClientsInput() throws Exception {
+        try (LogLines lines = new LogLines(RefusalLog.class.getName());
+                TestSocket socket =
+                        new TestSocket(server(SocketOptions.DEFAULTS).uri(), FrameFormat.JSON)) {
+            for (String secret : List.of("secret1", "secret2")) {
+                socket.send("{\"type\":\"" + secret + "\"}");
+                socket.expect("error");
+            }
+
+            assertThat(lines.containing("WebSocket"))
+                    .singleElement()
+                    .asString()
+                    .endsWith("gets the error MALFORMED_FRAME");
         }
     }
 

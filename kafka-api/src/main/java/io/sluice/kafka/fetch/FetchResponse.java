@@ -1,14 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.fetch;
 
+import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.kafka.api.CurrentLeaders;
 import io.sluice.kafka.api.HandlerServices;
+import io.sluice.kafka.api.RefusedRequests;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.kafka.api.Response;
 import io.sluice.kafka.api.ResponseOutput;
 import io.sluice.kafka.api.SliceWriter;
 import io.sluice.log.ErrorCode;
 import java.util.List;
+import java.util.UUID;
 
 /** A Fetch response. */
 final class FetchResponse implements Response {
@@ -41,6 +44,8 @@ final class FetchResponse implements Response {
         for (PartitionRead read : reads) {
             if (read.newLeader() != null) {
                 leaders.add(read.newLeader());
+            } else if (read.error() != ErrorCode.NONE) {
+                RefusedRequests.log(context, read.error(), () -> topicOf(read.partition()), null);
             }
         }
         FetchEncoder encoder = new FetchEncoder(context, error, sessionId, reads, leaders);
@@ -53,6 +58,12 @@ final class FetchResponse implements Response {
             releaseFrom(writer.taken());
             throw e;
         }
+    }
+
+    private String topicOf(FetchPartition partition) {
+        return partition.key.topic() instanceof UUID id
+                ? services.node().metadata().topic(id).map(TopicInfo::name).orElse(null)
+                : partition.key.topic().toString();
     }
 
     /** Slices that were not taken. */

@@ -3,6 +3,7 @@ package io.sluice.kafka.produce;
 
 import io.netty.buffer.ByteBuf;
 import io.sluice.kafka.api.CurrentLeaders;
+import io.sluice.kafka.api.RefusedRequests;
 import io.sluice.kafka.api.Reply;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.kafka.api.Response;
@@ -60,6 +61,9 @@ final class ProduceCall implements Response {
         }
         frame.release();
         ErrorCode failure = firstError();
+        if (failure != ErrorCode.NONE) {
+            logErrors();
+        }
         if (failure == ErrorCode.NONE && silent) {
             reply.nothing();
         } else if (failure == ErrorCode.NONE) {
@@ -69,6 +73,14 @@ final class ProduceCall implements Response {
         } else {
             reply.close("a produce request with acks=0 failed with " + failure
                     + "; only a closed connection tells the client");
+        }
+    }
+
+    private void logErrors() {
+        for (Topic topic : topics) {
+            for (PartitionProduce partition : topic.partitions()) {
+                RefusedRequests.log(context, partition.error, () -> handler.nameOf(topic), partition.message);
+            }
         }
     }
 

@@ -207,6 +207,11 @@ public final class ProduceHandler implements FrameHandler {
         return topic.name() == null ? image.topic(topic.id()) : image.topic(topic.name());
     }
 
+    /** Null if the client has sent an unknown id. */
+    String nameOf(ProduceCall.Topic topic) {
+        return find(node.metadata(), topic).map(TopicInfo::name).orElse(topic.name());
+    }
+
     /** Finds out who leads the partitions that are not led here. */
     CurrentLeaders newLeaders(ProduceCall call) {
         CurrentLeaders leaders = new CurrentLeaders(services, call.context());

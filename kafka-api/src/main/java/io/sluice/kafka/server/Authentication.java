@@ -110,9 +110,7 @@ final class Authentication implements ServerHandshake.Outcome, SaslSession.Owner
 
     private void wrongProtocol(String spoken) {
         context.metrics().malformed.increment();
-        context.log()
-                .closedOncePerMinute(
-                        connection, "the client speaks " + spoken + "; this listener is " + listener.protocol());
+        context.log().closed(connection, "the client speaks " + spoken + "; this listener is " + listener.protocol());
         closeNow();
     }
 
@@ -138,7 +136,7 @@ final class Authentication implements ServerHandshake.Outcome, SaslSession.Owner
         if (!complete && TimeUnit.NANOSECONDS.toMillis(nowNanos - acceptedNanos) > listener.timeoutMs()) {
             context.metrics().authenticationTimeouts.increment();
             context.log()
-                    .closedOncePerMinute(
+                    .closed(
                             connection,
                             "not authenticated within " + ListenerSecurity.TIMEOUT + "=" + listener.timeoutMs());
             closeNow();

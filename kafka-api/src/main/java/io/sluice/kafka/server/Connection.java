@@ -458,7 +458,7 @@ final class Connection extends ChannelInboundHandlerAdapter
                     + limits.receiveTimeoutMs());
         } else if (inFlight.isEmpty() && idleNanos(nowNanos) > limits.maxIdleMs() * 1_000_000L) {
             listener.metrics().idleClosed.increment();
-            close("idle for connections.max.idle.ms=" + limits.maxIdleMs());
+            closeQuietly();
         }
     }
 
@@ -482,7 +482,7 @@ final class Connection extends ChannelInboundHandlerAdapter
         }
     }
 
-    /** Closes for cause: one line in the log. */
+    /** Closes for cause, which is logged. */
     void malformed(String reason) {
         if (!closed) {
             listener.metrics().malformed.increment();

@@ -71,7 +71,7 @@ final class ConnectionRates {
             return true;
         }
         context.metrics().connectionsRefused.increment();
-        context.log().closedOncePerMinute(connection, "the address exceeds its connection_creation_rate");
+        context.log().closed(connection, "the address exceeds its connection_creation_rate");
         channel.config().setAutoRead(false);
         if (held.tryAcquire()) {
             Runnable close = () -> {

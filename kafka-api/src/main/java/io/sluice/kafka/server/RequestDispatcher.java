@@ -197,7 +197,10 @@ final class RequestDispatcher {
         }
         stage.whenComplete((response, failure) -> {
             if (failure == null && response != null) {
-                reply.guarded(() -> reply.send(response(type, context, response)))
+                reply.guarded(() -> {
+                            ResponseErrors.log(context, response);
+                            reply.send(response(type, context, response));
+                        })
                         .run();
             } else if (failure instanceof CancellationException) {
                 reply.nothing();

@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.sluice.actors.share.AcquiredRange;
 import io.sluice.actors.share.leader.Fetched;
+import io.sluice.kafka.api.RefusedRequests;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.kafka.api.Response;
 import io.sluice.kafka.api.ResponseOutput;
@@ -46,11 +47,13 @@ record SessionResponse(
     private record Insert(int position, LogSlice slice) {}
 
     static SessionResponse of(ShareExchange exchange) {
+        exchange.logErrors();
         return new SessionResponse(
                 exchange.context, ErrorCode.NONE, null, exchange.lockMs, exchange.outcomes(), exchange.redirect());
     }
 
     static SessionResponse refused(RequestContext context, RefusedException refused) {
+        RefusedRequests.log(context, refused.error, () -> null, refused.getMessage());
         return new SessionResponse(context, refused.error, refused.getMessage(), 0, Map.of(), Set.of());
     }
 

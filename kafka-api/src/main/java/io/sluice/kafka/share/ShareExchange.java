@@ -9,6 +9,7 @@ import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.kafka.api.HandlerServices;
+import io.sluice.kafka.api.RefusedRequests;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.log.ErrorCode;
 import java.util.ArrayList;
@@ -50,6 +51,16 @@ final class ShareExchange {
         this.session = session;
         this.image = services.node().metadata();
         this.lockMs = session.partitions.config(session.id.group()).lockMs();
+    }
+
+    void logErrors() {
+        for (Map<Integer, PartitionOutcome> topic : outcomes.values()) {
+            for (PartitionOutcome outcome : topic.values()) {
+                ShareResponse acknowledged = outcome.acknowledged;
+                RefusedRequests.log(context, acknowledged.error(), session.id::group, acknowledged.message());
+                RefusedRequests.log(context, outcome.fetched.error(), session.id::group, null);
+            }
+        }
     }
 
     /** Whether the partition exists and the client may read it. */

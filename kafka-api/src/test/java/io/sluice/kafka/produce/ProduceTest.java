@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
+import io.sluice.cluster.security.RefusalLog;
 import io.sluice.kafka.testing.Batches;
 import io.sluice.kafka.testing.Broker;
 import io.sluice.kafka.testing.FakePartition;
 import io.sluice.kafka.testing.RawClient;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
+import io.sluice.testing.LogLines;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -37,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 class ProduceTest {
@@ -95,6 +98,19 @@ class ProduceTest {
         assertThat(answer.errorCode()).isZero();
         assertThat(answer.baseOffset()).isEqualTo(2);
         assertThat(orders.view().highWatermark()).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(shorts = {0, -1})
+    void aRefusedWriteIsLoggedWithItsTopic(short acks) throws Exception {
+        try (LogLines log = new LogLines(RefusalLog.class.getName())) {
+            client.send(request((short) 13, acks, MemoryRecords.EMPTY), (short) 13);
+
+            Awaitility.await()
+                    .until(() ->
+                            !log.containing("Refusing Produce for \"orders\"").isEmpty());
+            assertThat(log.containing("Refusing")).singleElement().asString().contains("127.0.0.1", "INVALID_RECORD");
+        }
     }
 
     @Test

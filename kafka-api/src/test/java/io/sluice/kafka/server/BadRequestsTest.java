@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.security.RefusalLog;
 import io.sluice.kafka.testing.Batches;
 import io.sluice.kafka.testing.Broker;
 import io.sluice.kafka.testing.RawClient;
@@ -35,19 +36,25 @@ class BadRequestsTest {
     @BeforeEach
     void start() throws Exception {
         log.start();
-        ((Logger) LoggerFactory.getLogger(ConnectionLog.class)).addAppender(log);
-        broker = new Broker(BrokerSettings.parse(
+        ((Logger) LoggerFactory.getLogger(RefusalLog.class)).addAppender(log);
+        broker = newBroker();
+    }
+
+    private static Broker newBroker() throws Exception {
+        return new Broker(BrokerSettings.parse(
                 Map.of("sluice.request.receive.timeout.ms", "1500", "max.connections.per.ip", "3")));
     }
 
     @AfterEach
     void stop() throws Exception {
-        ((Logger) LoggerFactory.getLogger(ConnectionLog.class)).detachAppender(log);
+        ((Logger) LoggerFactory.getLogger(RefusalLog.class)).detachAppender(log);
         broker.close();
     }
 
     private void assertClosed(ByteBuffer bytes, String reason) throws Exception {
-        // Given
+        // Given a broker that has not logged this cause yet
+        broker.close();
+        broker = newBroker();
         log.list.clear();
         try (RawClient bad = broker.client();
                 RawClient good = broker.client()) {
@@ -89,6 +96,19 @@ class BadRequestsTest {
         assertClosed(bytes(Integer.MAX_VALUE, (short) 0), "the limit is 104857600");
         assertClosed(bytes((100 << 20) + 1, (short) 0), "the limit is 104857600");
         assertClosed(bytes((16 << 20) + 1, (short) 18), "the limit is 16777216");
+    }
+
+    @Test
+    void aCauseIsLoggedOnceWhateverNumbersClientsSend() throws Exception {
+        for (short api = 900; api < 905; api++) {
+            try (RawClient bad = broker.client()) {
+                bad.sendBytes(bytes(8, api, (short) 0, 1));
+                assertThat(bad.isClosedByBroker()).isTrue();
+            }
+            Awaitility.await().until(() -> broker.metric("sluice.kafka.connections") == 0);
+        }
+
+        assertThat(log.list).hasSize(1);
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.netty.buffer.PooledByteBufAllocator;
+import io.sluice.cluster.security.RefusalLog;
 import io.sluice.kafka.testing.RawClient;
 import io.sluice.testing.LogLines;
 import io.sluice.testing.TestCertificate;
@@ -281,7 +282,7 @@ class SaslIT {
 
     @Test
     void aFrameAboveTheLimitIsRefused() throws IOException {
-        try (LogLines log = new LogLines(ConnectionLog.class.getName())) {
+        try (LogLines log = new LogLines(RefusalLog.class.getName())) {
             RawClient client = connect("SASL");
 
             client.sendBytes(head(524_289, 36, 0));
@@ -311,7 +312,7 @@ class SaslIT {
 
     @Test
     void largeRequestsBeforeTheLoginShareALimitAndReturnTheirMemory() throws IOException {
-        try (LogLines log = new LogLines(ConnectionLog.class.getName())) {
+        try (LogLines log = new LogLines(RefusalLog.class.getName())) {
             for (int i = 0; i < 17; i++) {
                 connect("SASL").sendBytes(head(500 << 10, 36, 16 << 10));
             }

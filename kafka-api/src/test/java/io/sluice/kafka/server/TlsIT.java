@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.cluster.security.RefusalLog;
 import io.sluice.kafka.testing.RawClient;
 import io.sluice.testing.LogLines;
 import io.sluice.testing.TestCertificate;
@@ -261,7 +262,7 @@ class TlsIT {
         "TLS,000000200012,without TLS; this listener is SSL"
     })
     void theWrongProtocolIsNamedOnce(String listener, String bytes, String message) throws IOException {
-        try (LogLines log = new LogLines(ConnectionLog.class.getName())) {
+        try (LogLines log = new LogLines(RefusalLog.class.getName())) {
             for (int i = 0; i < 5; i++) {
                 try (RawClient client = broker.client(listener)) {
                     client.sendBytes(ByteBuffer.wrap(HexFormat.of().parseHex(bytes)));
@@ -269,9 +270,7 @@ class TlsIT {
                 }
             }
 
-            assertThat(log.containing(message))
-                    .as("twice if a new minute has begun")
-                    .hasSizeBetween(1, 2);
+            assertThat(log.containing(message)).hasSize(1);
         }
     }
 

@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.security.AuditLog;
 import io.sluice.cluster.security.EngineResources;
+import io.sluice.cluster.security.RefusalLog;
 import io.sluice.cluster.security.Session;
 import io.sluice.cluster.security.UserText;
 import io.sluice.cluster.security.acl.DeadLetterSources.Sources;
@@ -65,6 +66,10 @@ public final class Access {
     public static Access unrestricted(Session session) {
         return new Access(
                 session, Authorizer.DISABLED, new AuditLog(new CompositeMeterRegistry(), InstantSource.system()));
+    }
+
+    public RefusalLog refusals() {
+        return audit.refusals();
     }
 
     public Session session() {

@@ -19,6 +19,7 @@ import io.sluice.http.route.JsonBody;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
+import io.sluice.http.route.RefusedStreams;
 import io.sluice.http.service.HttpServices;
 import io.sluice.sql.node.process.SqlCalls;
 import io.sluice.sql.node.process.SqlProcess;
@@ -154,6 +155,7 @@ record InsertRoute(HttpServices http, SqlCalls calls) implements Endpoint.Handle
 
         /** Without a place, which would be one in a script that the client has not written. */
         synchronized ObjectNode error(Problem problem) {
+            RefusedStreams.log(caller, problem);
             failed = true;
             return Wire.error(Problem.of(problem.kind(), problem.detail()))
                     .put("status", "error")
