@@ -3,6 +3,7 @@ package io.sluice.http.group;
 
 import akka.util.ByteString;
 import io.sluice.cluster.Node;
+import io.sluice.cluster.group.ForeignSettings;
 import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.share.DeadLetterRights;
 import io.sluice.http.route.Caller;
@@ -40,9 +41,12 @@ public record GroupSettings(Node node) {
                         entry.getValue() == null ? Controller.Operation.DELETE : Controller.Operation.SET,
                         entry.getValue()))
                 .toList();
-        return node.controller()
-                .alterConfigs(
-                        List.of(new Controller.ConfigChange(Controller.ResourceType.GROUP, group, false, ops)), false)
+        var change = new Controller.ConfigChange(Controller.ResourceType.GROUP, group, false, ops);
+        return ForeignSettings.problem(node, change)
+                .thenCompose(problem -> {
+                    problem.ifPresent(text -> require(ErrorCode.INVALID_CONFIG, text));
+                    return node.controller().alterConfigs(List.of(change), false);
+                })
                 .thenAccept(results ->
                         require(results.get(0).error(), results.get(0).message()));
     }

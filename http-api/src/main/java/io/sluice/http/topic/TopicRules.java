@@ -3,6 +3,7 @@ package io.sluice.http.topic;
 
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.ConfigChanges;
+import io.sluice.cluster.config.IneffectiveSettings;
 import io.sluice.cluster.config.TopicConfigs;
 import io.sluice.cluster.metadata.Controller.ConfigOp;
 import io.sluice.cluster.metadata.Controller.NewTopic;
@@ -22,6 +23,7 @@ import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.log.ErrorCode;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +75,7 @@ final class TopicRules {
             }
         });
         check(configs.in(image).newTopic(wanted));
+        requireEffect(wanted, replicas);
         return new NewTopic(name, partitions, (short) replicas, List.of(), wanted);
     }
 
@@ -83,7 +86,16 @@ final class TopicRules {
                         entry.getKey(), entry.getValue() == null ? Operation.DELETE : Operation.SET, entry.getValue()))
                 .toList();
         check(configs.in(image).topic(topic.configs(), false, ops));
+        Map<String, String> changed = new HashMap<>(IneffectiveSettings.setBy(ops));
+        changed.entrySet().removeAll(topic.configs().entrySet());
+        requireEffect(changed, body.number("replicas", IneffectiveSettings.replicasOf(topic), 1, Short.MAX_VALUE));
         return ops;
+    }
+
+    private static void requireEffect(Map<String, String> set, int replicas) {
+        IneffectiveSettings.ofTopic(set, replicas).values().stream().findFirst().ifPresent(problem -> {
+            throw ErrorProblems.of(ErrorCode.INVALID_CONFIG, problem).asException();
+        });
     }
 
     private static void check(ConfigChanges.Outcome outcome) {

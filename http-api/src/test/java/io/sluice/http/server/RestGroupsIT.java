@@ -66,6 +66,18 @@ class RestGroupsIT {
     }
 
     @Test
+    void aSettingOfQueuesIsRefusedForAnotherGroup() throws Exception {
+        NODE.create("no-queue", 1);
+        NODE.create("no-queue-changelog", 1);
+        new StreamsMembers(NODE.web().node, "no-queue").joinUntil("Stable", "a");
+
+        var response =
+                NODE.web().send("PATCH", "/v1/groups/no-queue", "{\"configs\": {\"share.delivery.count.limit\": 3}}");
+
+        assertThat(Web.problem(response, 400, "bad-config").toString()).contains("the group is no queue");
+    }
+
+    @Test
     void aStreamsGroupHasItsSettingsTopologyAndTasks() throws Exception {
         // Given one task, and a standby that is set before the group exists
         NODE.create("app", 1);

@@ -28,6 +28,25 @@ class RestTopicsIT {
     private final Web web = NODE.web();
 
     @Test
+    void aSettingThatCannotTakeEffectIsRefused() throws Exception {
+        String topic = "{\"name\": \"in-vain\", \"replicas\": 1, \"configs\": {%s}}";
+        String change = "{\"configs\": {%s}}";
+        List<String> inVain = List.of("\"min.insync.replicas\": 2", "\"unclean.leader.election.enable\": true");
+
+        for (String setting : inVain) {
+            problem(web.send("POST", "/v1/topics", topic.formatted(setting)), 400, "bad-config");
+        }
+        json(
+                web.send("POST", "/v1/topics", topic.formatted("\"min.insync.replicas\": 1, \"preallocate\": false")),
+                201);
+        for (String setting : inVain) {
+            assertThat(problem(web.send("PATCH", "/v1/topics/in-vain", change.formatted(setting)), 400, "bad-config")
+                            .toString())
+                    .contains("no effect");
+        }
+    }
+
+    @Test
     void theLifeOfATopic() throws Exception {
         // made
         HttpResponse<String> created = web.send(

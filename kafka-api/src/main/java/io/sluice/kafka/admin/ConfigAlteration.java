@@ -4,9 +4,11 @@ package io.sluice.kafka.admin;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.config.ConfigCatalog;
 import io.sluice.cluster.config.ConfigChanges;
-import io.sluice.cluster.config.ConfigKey;
 import io.sluice.cluster.config.ConfigResolver;
 import io.sluice.cluster.config.ConnectionLimits;
+import io.sluice.cluster.config.IneffectiveSettings;
+import io.sluice.cluster.group.ForeignSettings;
+import io.sluice.cluster.group.GroupLags;
 import io.sluice.cluster.metadata.Controller.ConfigChange;
 import io.sluice.cluster.metadata.Controller.ConfigOp;
 import io.sluice.cluster.metadata.Controller.ConfigResult;
@@ -27,17 +29,12 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** What AlterConfigs and IncrementalAlterConfigs have in common: each resource of a request is changed as a whole or not at all, and by itself. */
 final class ConfigAlteration {
-    private static final Logger LOG = LoggerFactory.getLogger(ConfigAlteration.class);
-
     private final Node node;
     private final ConfigChanges rules;
     private final ConfigResolver resolver;
@@ -82,6 +79,29 @@ final class ConfigAlteration {
                 changes.put(resource, change(wanted));
             }
         }
+        List<Resource> groups = changes.keySet().stream()
+                .filter(resource -> resource.type() == ConfigResourceType.GROUP)
+                .toList();
+        return GroupLags.all(groups.stream()
+                        .map(group -> ForeignSettings.problem(node, changes.get(group)))
+                        .toList())
+                .thenCompose(problems -> {
+                    for (int i = 0; i < groups.size(); i++) {
+                        Resource group = groups.get(i);
+                        problems.get(i).ifPresent(problem -> {
+                            changes.remove(group);
+                            answers.put(group, new Answer(group, ErrorCode.INVALID_CONFIG, problem));
+                        });
+                    }
+                    return submit(context, answers, changes, validateOnly);
+                });
+    }
+
+    private CompletionStage<List<Answer>> submit(
+            RequestContext context,
+            Map<Resource, Answer> answers,
+            Map<Resource, ConfigChange> changes,
+            boolean validateOnly) {
         if (changes.isEmpty()) {
             return CompletableFuture.completedFuture(List.copyOf(answers.values()));
         }
@@ -124,21 +144,27 @@ final class ConfigAlteration {
 
     private void report(RequestContext context, ErrorCode error, ConfigChange change) {
         ChangeAudit.write(context, error, summary(change));
-        if (error != ErrorCode.NONE || change.type() != ResourceType.BROKER) {
+        if (error != ErrorCode.NONE) {
             return;
         }
-        List<String> unused = change.ops().stream()
-                .filter(op -> op.operation() != Operation.DELETE)
-                .filter(op -> ConfigCatalog.BROKER
-                        .find(op.key())
-                        .filter(ConfigKey::startupOnly)
-                        .isPresent())
-                .filter(op -> !Objects.equals(op.value(), node.settings().string(op.key())))
-                .map(ConfigOp::key)
-                .toList();
-        if (!unused.isEmpty()) {
-            LOG.warn("a change of {} at runtime has no effect; set it in the configuration file and restart", unused);
+        Map<String, String> set = IneffectiveSettings.setBy(change.ops());
+        if (change.type() == ResourceType.BROKER) {
+            logIneffective(context, "the brokers", IneffectiveSettings.ofBroker(set, node.settings()));
+        } else if (change.type() == ResourceType.TOPIC) {
+            node.metadata().topic(change.name()).ifPresent(topic -> logIneffective(context, topic, set));
         }
+    }
+
+    static void logIneffective(RequestContext context, TopicInfo topic, Map<String, String> set) {
+        logIneffective(
+                context,
+                "the topic " + topic.name(),
+                IneffectiveSettings.ofTopic(set, IneffectiveSettings.replicasOf(topic)));
+    }
+
+    private static void logIneffective(RequestContext context, String resource, Map<String, String> problems) {
+        problems.forEach((key, problem) ->
+                context.access().refusals().warn(key, () -> "Accepting a setting of " + resource + ": " + problem));
     }
 
     /** Omits the values, which may be secret. */

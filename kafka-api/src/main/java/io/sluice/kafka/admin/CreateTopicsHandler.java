@@ -88,6 +88,14 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
                         all -> node.controller().createTopics(all, request.validateOnly(), request.timeoutMs()))
                 .thenApply(made -> {
                     made.forEach(result -> results.put(result.name(), wire(result)));
+                    for (NewTopic topic : admitted) {
+                        if (results.get(topic.name()).errorCode() == ErrorCode.NONE.code()) {
+                            node.metadata()
+                                    .topic(topic.name())
+                                    .ifPresent(created ->
+                                            ConfigAlteration.logIneffective(context, created, topic.configs()));
+                        }
+                    }
                     return response(results);
                 });
     }

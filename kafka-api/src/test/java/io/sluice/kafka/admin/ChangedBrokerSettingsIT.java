@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.cluster.security.RefusalLog;
 import io.sluice.kafka.testing.Cluster;
 import io.sluice.kafka.testing.RawClient;
+import io.sluice.testing.LogLines;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -81,6 +83,23 @@ class ChangedBrokerSettingsIT {
                 .all()
                 .get();
         return new ConfigResource(ConfigResource.Type.TOPIC, name);
+    }
+
+    @Test
+    void settingsThatCannotTakeEffectAreAcceptedAndLoggedOnce() throws Exception {
+        try (LogLines log = new LogLines(RefusalLog.class.getName())) {
+            create("in-vain-too", Map.of("preallocate", "false"));
+            ConfigResource topic = create("in-vain", Map.of("min.insync.replicas", "2"));
+            alter(topic, OpType.SET, "min.insync.replicas", "3");
+            alter(topic, OpType.SET, "preallocate", "true");
+            alter(BROKER, OpType.SET, "num.io.threads", "9");
+
+            assertThat(log.containing("Accepting a setting"))
+                    .containsExactly(
+                            "Accepting a setting of the topic in-vain: min.insync.replicas: a value above the number of replicas, 1, has no effect",
+                            "Accepting a setting of the topic in-vain: preallocate: has no effect in Sluice",
+                            "Accepting a setting of the brokers: num.io.threads: has no effect in Sluice");
+        }
     }
 
     private static List<ProducerState> producers(TopicPartition partition) throws Exception {

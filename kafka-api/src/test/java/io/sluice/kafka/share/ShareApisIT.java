@@ -6,6 +6,7 @@ import static io.sluice.actors.share.Acknowledgement.Type.REJECT;
 import static io.sluice.actors.share.Acknowledgement.Type.RELEASE;
 import static io.sluice.actors.share.Acknowledgement.Type.RENEW;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.actors.share.Acknowledgement;
@@ -86,6 +87,12 @@ class ShareApisIT {
         awaitMetric("sluice.kafka.share.sessions", 0);
         awaitMetric("sluice.share.waiting", 0);
         awaitMetric("sluice.share.records.acquired", 0);
+    }
+
+    @Test
+    void aSettingOfConsumerGroupsIsRefusedForAQueue() {
+        assertThatThrownBy(() -> queue.with("consumer.session.timeout.ms", "50000"))
+                .hasMessageContaining("the group is a queue");
     }
 
     @Test
