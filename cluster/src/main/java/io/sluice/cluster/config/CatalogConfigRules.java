@@ -70,12 +70,14 @@ public final class CatalogConfigRules implements ConfigRules {
                 switch (change.type()) {
                     case TOPIC -> changes.topic(current, change.replaceAll(), change.ops());
                     case BROKER ->
-                        withClusterSettings(change, changes.broker(current, change.replaceAll(), change.ops()));
+                        withClusterSettings(
+                                current, change, changes.broker(current, change.replaceAll(), change.ops()));
                     case GROUP -> changes.group(current, change.replaceAll(), change.ops());
                 });
     }
 
-    private ConfigChanges.Outcome withClusterSettings(Controller.ConfigChange change, ConfigChanges.Outcome outcome) {
+    private ConfigChanges.Outcome withClusterSettings(
+            Map<String, String> current, Controller.ConfigChange change, ConfigChanges.Outcome outcome) {
         if (outcome.configs() == null) {
             return outcome;
         }
@@ -84,7 +86,10 @@ public final class CatalogConfigRules implements ConfigRules {
             String key = setting.getKey();
             Optional<String> problem;
             if (change.name().isEmpty()) {
-                problem = Optional.ofNullable(configs.get(key)).flatMap(setting.getValue());
+                // A value that an earlier version has stored must not block the changes of other settings.
+                problem = Optional.ofNullable(configs.get(key))
+                        .filter(value -> !value.equals(current.get(key)))
+                        .flatMap(setting.getValue());
             } else {
                 // Tools write back all that they have read, which is no change.
                 problem = Optional.ofNullable(configs.remove(key))

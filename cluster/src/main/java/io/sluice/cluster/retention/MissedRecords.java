@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Counts, logs and reports the records that a retention or a purge has deleted before a group or a queue read them. Thread-safe. */
+/** Counts, logs and reports the records that a retention or a purge has deleted before a reader read them. Thread-safe. */
 public final class MissedRecords {
     private static final Logger LOG = LoggerFactory.getLogger(MissedRecords.class);
     private static final long SHOWN_MS = Duration.ofDays(1).toMillis();
@@ -32,14 +32,24 @@ public final class MissedRecords {
     public MissedRecords(Meters meters, InstantSource clock) {
         this.clock = clock;
         meters.counter(
-                "retention.missed.records", "records that were deleted before a group or a queue read them", total);
+                "retention.missed.records",
+                "records that were deleted before a group, a queue or an MQTT session read them",
+                total);
     }
 
     /** @param kind {@code group} or {@code queue} */
-    public synchronized void add(String kind, String group, String topic, long records) {
+    public void add(String kind, String group, String topic, long records) {
+        note(new Reader("the " + kind + " " + UserText.quoted(group), topic), records);
+    }
+
+    /** All sessions are one reader, or a fleet would crowd the groups out of the verdict. */
+    public void addOfSession(String topic, long records) {
+        note(new Reader("at least one MQTT session", topic), records);
+    }
+
+    private synchronized void note(Reader reader, long records) {
         total.add(records);
         forgetOld();
-        Reader reader = new Reader("the " + kind + " " + UserText.quoted(group), topic);
         Missed before = recent.get(reader);
         if (before == null && recent.size() == READERS_MAX) {
             return;

@@ -2,6 +2,9 @@
 package io.sluice.mqtt;
 
 import io.sluice.cluster.metrics.Meters;
+import io.sluice.cluster.security.RefusalLog;
+import io.sluice.cluster.security.UserText;
+import io.sluice.mqtt.feed.PartitionId;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Locale;
@@ -9,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.ObjLongConsumer;
 
 /** What the connections and sessions of one node count. Thread-safe. */
 public final class MqttMetrics {
@@ -28,9 +32,15 @@ public final class MqttMetrics {
 
     /** Why a matching message was not delivered. */
     public enum Skip {
-        EXPIRED,
-        TOO_LARGE,
-        DENIED
+        EXPIRED("it has expired"),
+        TOO_LARGE("the client's maximum packet size is smaller"),
+        DENIED("the user may not read it");
+
+        private final String text;
+
+        Skip(String text) {
+            this.text = text;
+        }
     }
 
     public final AtomicInteger connections = new AtomicInteger();
@@ -49,6 +59,13 @@ public final class MqttMetrics {
     private final Map<Limit, LongAdder> limits = adders(Limit.class);
     private final Map<Skip, LongAdder> skips = adders(Skip.class);
 
+    private final ObjLongConsumer<PartitionId> deleted;
+
+    /** @param deleted hears how many records were deleted before a session got them */
+    public MqttMetrics(ObjLongConsumer<PartitionId> deleted) {
+        this.deleted = deleted;
+    }
+
     private static <E extends Enum<E>> Map<E, LongAdder> adders(Class<E> type) {
         Map<E, LongAdder> adders = new EnumMap<>(type);
         EnumSet.allOf(type).forEach(each -> adders.put(each, new LongAdder()));
@@ -59,8 +76,25 @@ public final class MqttMetrics {
         limits.get(limit).increment();
     }
 
-    public void skipped(Skip reason) {
+    public void skipped(Skip reason, String topic) {
         skips.get(reason).increment();
+        log.warn(
+                reason,
+                () -> "Skipping a message of " + UserText.quoted(topic) + " for an MQTT client: " + reason.text);
+    }
+
+    /** @param deletedRecords 0 if the records still exist, or their topic is gone */
+    public void missed(String clientId, PartitionId partition, long fromOffset, long deletedRecords) {
+        gaps.increment();
+        if (deletedRecords > 0) {
+            deleted.accept(partition, deletedRecords);
+        }
+        String cause = deletedRecords > 0 ? "were deleted" : "are no longer routed";
+        log.warn(
+                cause,
+                () -> "The MQTT client " + UserText.quoted(clientId) + " has missed messages whose records " + cause
+                        + " topicId=" + partition.topicId() + " partition=" + partition.partition() + " offset="
+                        + fromOffset);
     }
 
     void register(Meters meters) {

@@ -5,7 +5,9 @@ import akka.actor.typed.Behavior;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.cluster.group.GroupLags;
 import io.sluice.cluster.metadata.InternalTopic;
+import io.sluice.cluster.retention.MissedRecords;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.ServiceContext;
 import io.sluice.mqtt.connection.Connections;
@@ -51,7 +53,7 @@ public final class MqttService implements Service.Instance {
     };
 
     private final ServiceContext context;
-    private final MqttMetrics metrics = new MqttMetrics();
+    private final MqttMetrics metrics;
     private final AtomicBoolean used = new AtomicBoolean();
     private final NodeFeed feed;
     private final SessionRelay relay;
@@ -60,6 +62,10 @@ public final class MqttService implements Service.Instance {
 
     private MqttService(Node node, ServiceContext context) {
         this.context = context;
+        MissedRecords missed = node.service(MissedRecords.class);
+        metrics = new MqttMetrics((partition, records) -> node.metadata()
+                .topic(partition.topicId())
+                .ifPresent(topic -> missed.addOfSession(topic.name(), records)));
         MqttLimits limits = MqttLimits.of(node.settings());
         NodeRoutes routes = new NodeRoutes(node);
         Publisher publisher = new NodePublisher(node, context, routes);
@@ -106,5 +112,7 @@ public final class MqttService implements Service.Instance {
     @Override
     public void started(Service.Scheduler scheduler) {
         feed.started(scheduler);
+        GroupLags.interval(context.options().settings())
+                .ifPresent(interval -> scheduler.every(interval, coordinators::checkLogStarts));
     }
 }

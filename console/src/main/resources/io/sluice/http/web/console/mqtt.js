@@ -20,6 +20,7 @@ import { samples } from './samples.js';
 /** @typedef {{ time: number, total: number, connected: number, clients: Client[], next?: string }} Page */
 
 const PATH = 'v1/mqtt/clients';
+const SPECIAL_EXPIRIES = new Map([[0, 'at once'], [0xffff_ffff, 'never']]);
 
 /** @param {URLSearchParams} address */
 export function mqttClients(address) {
@@ -94,7 +95,7 @@ const columns = (now) => [
   },
   {
     title: 'Expiry', hint: 'How long the session outlives its connection', kind: 'wide whole',
-    cell: ({ expirySeconds }) => (expirySeconds ? duration(expirySeconds * 1_000) : 'at once'),
+    cell: ({ expirySeconds }) => SPECIAL_EXPIRIES.get(expirySeconds) ?? duration(expirySeconds * 1_000),
   },
   {
     title: 'Actions',

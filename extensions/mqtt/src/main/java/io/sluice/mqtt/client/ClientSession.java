@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.client;
 
-import io.sluice.cluster.security.UserText;
 import io.sluice.mqtt.deliver.Delivery;
 import io.sluice.mqtt.deliver.DeliveryPort;
 import io.sluice.mqtt.deliver.Outgoing;
@@ -23,8 +22,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The state machine of one connection, from its CONNECT on. All calls are made on the connection's thread.
@@ -38,8 +35,6 @@ import org.slf4j.LoggerFactory;
 public final class ClientSession implements Feed.Subscriber {
     static final Reason RETAINED_FULL =
             new Reason(Reason.QUOTA_EXCEEDED, "The retained messages have reached sluice.mqtt.retained.bytes.");
-
-    private static final Logger LOG = LoggerFactory.getLogger(ClientSession.class);
 
     private enum Phase {
         CONNECTING,
@@ -327,15 +322,8 @@ public final class ClientSession implements Feed.Subscriber {
         }
 
         @Override
-        public void missed(PartitionId partition, long fromOffset) {
-            node.metrics().gaps.increment();
-            LOG.warn(
-                    "The MQTT client {} has missed messages, whose records were deleted or are no longer routed"
-                            + " topicId={} partition={} offset={}",
-                    UserText.quoted(clientId),
-                    partition.topicId(),
-                    partition.partition(),
-                    fromOffset);
+        public void missed(PartitionId partition, long fromOffset, long deletedRecords) {
+            node.metrics().missed(clientId, partition, fromOffset, deletedRecords);
         }
 
         @Override

@@ -75,7 +75,6 @@ final class Receiver {
                 .log
                 .warn(
                         "message " + result.code(),
-                        node.clock().millis(),
                         () -> "A message of the MQTT client " + UserText.quoted(message.clientId()) + " goes to "
                                 + RefusedMessages.TOPIC + ": " + result.text());
         boolean canRefuse = session.isVersion5() && message.qos() > 0;

@@ -80,10 +80,7 @@ final class SubscriptionChanges {
         joining.forEach(each -> leave(each.name()));
         BiConsumer<String, Reason> refuse = (name, reason) -> {
             granted.remove(name);
-            session.node
-                    .metrics()
-                    .log
-                    .warn("share " + reason.code(), session.node.clock().millis(), () -> refusal(name, reason.text()));
+            session.node.metrics().log.warn("share " + reason.code(), () -> refusal(name, reason.text()));
             IntStream.range(0, codes.size())
                     .filter(index -> requests.get(index).name().equals(name))
                     .forEach(index -> codes.set(index, reason.code()));
@@ -129,7 +126,7 @@ final class SubscriptionChanges {
     }
 
     private int refuse(SubscriptionRequest request, int code, String cause) {
-        session.node.metrics().log.warn(cause, session.node.clock().millis(), () -> refusal(request.name(), cause));
+        session.node.metrics().log.warn(cause, () -> refusal(request.name(), cause));
         return code;
     }
 

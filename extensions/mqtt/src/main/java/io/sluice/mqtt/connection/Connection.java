@@ -150,7 +150,6 @@ final class Connection extends ChannelInboundHandlerAdapter implements TimedHand
         if (refusal != null && will.message().topic().startsWith(BRIDGE_STATES)) {
             node.metrics.log.warn(
                     BRIDGE_STATES,
-                    loop.parts.clock().millis(),
                     () -> "Ignoring the will of the MQTT bridge " + UserText.quoted(terms.clientId()) + ": "
                             + refusal.text());
             will = null;

@@ -7,6 +7,7 @@ import io.netty.channel.EventLoop;
 import io.netty.util.AttributeKey;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.group.GroupLags;
+import io.sluice.cluster.security.RefusalLog;
 import io.sluice.cluster.security.UserText;
 import io.sluice.cluster.service.ServiceContext;
 import io.sluice.mqtt.MqttLimits;
@@ -47,7 +48,6 @@ public final class Connections {
     static final Reason SHUTTING_DOWN = new Reason(Reason.SERVER_SHUTTING_DOWN, "The node is stopping.");
 
     private static final Logger LOG = LoggerFactory.getLogger(Connections.class);
-    private static final int LOG_LINES_PER_SECOND = 10;
 
     final Node node;
     final SessionCoordinators.Parts parts;
@@ -63,8 +63,6 @@ public final class Connections {
     private final Map<EventLoop, LoopConnections> loops = new ConcurrentHashMap<>();
     private final AtomicLong nextId = new AtomicLong();
     private volatile boolean draining;
-    private long loggedSecond;
-    private int loggedLines;
 
     /** @param onUse called for each connection */
     public Connections(
@@ -147,26 +145,26 @@ public final class Connections {
 
     /** Logs why the handshake of a WebSocket is refused. */
     public void reportHandshake(SocketAddress client, String reason) {
-        metrics.log.warn(reason, clock.millis(), () -> "Refusing the MQTT WebSocket from " + client + ": " + reason);
+        metrics.log.warn(reason, () -> "Refusing the MQTT WebSocket from " + client + ": " + reason);
     }
 
-    /** Counts a connection that this node has refused or ended. A fleet can cause thousands, so only a few are logged. */
+    /** Counts and logs a connection that this node has refused or ended. */
     void report(Peer peer, String clientId, Reason reason) {
         metrics.disconnects.increment();
-        if (reason.code() != Reason.SERVER_SHUTTING_DOWN && mayLog()) {
-            LOG.info(
-                    "Closing the MQTT connection of {} from {} with 0x{}: {}",
-                    clientId == null ? "a client" : UserText.quoted(clientId),
-                    peer.address(),
-                    Integer.toHexString(reason.code()),
-                    reason.text());
+        Supplier<String> line = () -> "Closing the MQTT connection of "
+                + (clientId == null ? "a client" : UserText.quoted(clientId)) + " from " + peer.address() + " with 0x"
+                + Integer.toHexString(reason.code()) + ": " + reason.text();
+        switch (reason.code()) {
+            case Reason.SERVER_SHUTTING_DOWN -> {}
+            // Healthy devices vanish and come back, and tokens expire.
+            case Reason.KEEP_ALIVE_TIMEOUT, Reason.SESSION_TAKEN_OVER, Reason.MAXIMUM_CONNECT_TIME -> {
+                if (metrics.log.isDue(reason.code())) {
+                    LOG.info("{}", line.get());
+                }
+            }
+            // Several limits share this code.
+            case Reason.QUOTA_EXCEEDED -> metrics.log.warn(RefusalLog.causeOf(String.valueOf(reason.text())), line);
+            default -> metrics.log.warn(reason.code(), line);
         }
-    }
-
-    private synchronized boolean mayLog() {
-        long second = steadyClock.millis() / 1000;
-        loggedLines = second == loggedSecond ? loggedLines + 1 : 1;
-        loggedSecond = second;
-        return loggedLines <= LOG_LINES_PER_SECOND;
     }
 }

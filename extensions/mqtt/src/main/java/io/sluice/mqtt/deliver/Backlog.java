@@ -124,6 +124,10 @@ final class Backlog {
         return noted.get(partition).first();
     }
 
+    long notedBefore(PartitionId partition, long offset) {
+        return noted.get(partition).countBefore(offset);
+    }
+
     /** Takes a chunk that was read from {@link #firstNoted} while nothing was held. */
     void fill(PartitionId partition, MessageLog.Chunk chunk, Predicate<StoredMessage> matches) {
         OffsetRanges ranges = noted.get(partition);

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.deliver;
 
-import io.sluice.cluster.security.UserText;
 import io.sluice.mqtt.MqttMetrics;
 import io.sluice.mqtt.feed.MessageLog;
 import io.sluice.mqtt.feed.PartitionId;
@@ -264,7 +263,8 @@ public final class Delivery {
                 new Outgoing(match.stored(), match.qos(), match.retain(), false, packetId, match.identifiers());
         long expiresAtMs = match.stored().expiresAtMs();
         if (expiresAtMs != Long.MAX_VALUE && node.clock().millis() > expiresAtMs) {
-            node.metrics().skipped(MqttMetrics.Skip.EXPIRED);
+            node.metrics()
+                    .skipped(MqttMetrics.Skip.EXPIRED, match.stored().message().topic());
             if (lease != null) {
                 lease.accept();
             }
@@ -276,19 +276,12 @@ public final class Delivery {
     }
 
     private boolean maySend(Outgoing packet) {
-        if (!rights.mayReceive(packet.stored().message().topic())) {
-            node.metrics().skipped(MqttMetrics.Skip.DENIED);
+        String topic = packet.stored().message().topic();
+        if (!rights.mayReceive(topic)) {
+            node.metrics().skipped(MqttMetrics.Skip.DENIED, topic);
             return false;
         } else if (!port.fits(packet)) {
-            node.metrics().skipped(MqttMetrics.Skip.TOO_LARGE);
-            node.metrics()
-                    .log
-                    .warn(
-                            "too large for its subscriber",
-                            node.clock().millis(),
-                            () -> "Skipping a message of "
-                                    + UserText.quoted(packet.stored().message().topic())
-                                    + " for an MQTT client whose maximum packet size is smaller");
+            node.metrics().skipped(MqttMetrics.Skip.TOO_LARGE, topic);
             return false;
         }
         return true;
@@ -310,7 +303,7 @@ public final class Delivery {
                             .findFirst()
                             .filter(first -> first.offset() == inFlight.offset())
                             .ifPresentOrElse(found -> repeat(inFlight, found), () -> {
-                                port.missed(inFlight.partition(), inFlight.offset());
+                                port.missed(inFlight.partition(), inFlight.offset(), chunk.deleted() ? 1 : 0);
                                 window.repeat(null);
                             });
                 }
@@ -336,7 +329,9 @@ public final class Delivery {
             long from = backlog.firstNoted(partition);
             read(partition, from, chunk -> {
                 if (chunk.deleted() || chunk.next() == Long.MAX_VALUE) {
-                    port.missed(partition, from);
+                    boolean routed = chunk.next() != Long.MAX_VALUE
+                            && from >= node.feed().origin(partition);
+                    port.missed(partition, from, routed ? backlog.notedBefore(partition, chunk.next()) : 0);
                 }
                 backlog.fill(partition, chunk, message -> wanted(message) != null);
                 progressed = true;

@@ -24,5 +24,5 @@ public interface DeliveryPort {
     void commit(Runnable action);
 
     /** Records were deleted before the client got the messages among them. */
-    void missed(PartitionId partition, long fromOffset);
+    void missed(PartitionId partition, long fromOffset, long deletedRecords);
 }

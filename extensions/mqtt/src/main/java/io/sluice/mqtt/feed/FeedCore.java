@@ -16,8 +16,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Passes the records of the routed partitions to the table of retained messages and to the subscribers whose filters match.
@@ -26,8 +24,6 @@ import org.slf4j.LoggerFactory;
  * <p>The position passes a message only when the table has it and its offers are queued at the executors.
  */
 final class FeedCore {
-    private static final Logger LOG = LoggerFactory.getLogger(FeedCore.class);
-
     /** What the core needs done. No method may call the core before it returns. */
     interface Ports {
         /** Leads to calls of {@link #accept}, which cover every offset from this one on. */
@@ -213,13 +209,8 @@ final class FeedCore {
     /** @param done called when the event has been passed on, unless its reader is stopped first */
     void accept(PartitionId partition, SubscriptionEvent event, Runnable done) {
         if (event instanceof SubscriptionEvent.Gap gap) {
-            meters.gaps.increment();
-            LOG.warn(
-                    "Records were deleted before MQTT could deliver them partition={}-{} from={} to={}",
-                    gap.topic(),
-                    gap.partition(),
-                    gap.fromOffset(),
-                    gap.toOffset());
+            meters.gaps.add(() -> "partition=" + gap.topic() + "-" + gap.partition() + " from=" + gap.fromOffset()
+                    + " to=" + gap.toOffset());
         }
         List<Record> records = event instanceof SubscriptionEvent.Records found ? found.records() : List.of();
         unread.add(new Unread(partition, records, event.nextOffset(), done));
@@ -345,6 +336,5 @@ final class FeedCore {
     void tick(long nowMs, long wallMs) {
         catchUp.tick(nowMs);
         table.expire(wallMs);
-        meters.logWarnings(nowMs);
     }
 }

@@ -33,7 +33,8 @@ final class FeedMeters implements CoordinatorKind.Meters {
     final CountedWarning retainedUnrouted = warning(
             "mqtt.retained.unrouted",
             "Retained MQTT messages were removed, because their route has changed or their topic was deleted");
-    final LongAdder gaps = new LongAdder();
+    final CountedWarning gaps =
+            warning("mqtt.feed.gaps", "Ranges of records were deleted before MQTT could deliver them");
     final LongAdder readerFailures = new LongAdder();
     final AtomicLong waitingBytes = new AtomicLong();
     final LongAdder waitingChanges = new LongAdder();
@@ -44,7 +45,7 @@ final class FeedMeters implements CoordinatorKind.Meters {
     /** The coordinator of retained messages takes no requests. */
     private final LongAdder noRequests = new LongAdder();
 
-    /** @param others are registered and logged with those of the feed */
+    /** @param others are registered with those of the feed */
     FeedMeters(CountedWarning... others) {
         warnings.addAll(List.of(others));
     }
@@ -55,13 +56,8 @@ final class FeedMeters implements CoordinatorKind.Meters {
         return warning;
     }
 
-    void logWarnings(long nowMs) {
-        warnings.forEach(each -> each.tick(nowMs));
-    }
-
     void register(Meters meters, RetainedTable table, ChunkReader chunks) {
         warnings.forEach(each -> each.register(meters));
-        meters.counter("mqtt.feed.gaps", "ranges of offsets that were deleted before this node read them", gaps);
         meters.counter("mqtt.feed.failures", "readers that failed and were started again", readerFailures);
         meters.gauge("mqtt.feed.waiting.bytes", "messages that wait for the event loops", waitingBytes::get);
         meters.gauge(

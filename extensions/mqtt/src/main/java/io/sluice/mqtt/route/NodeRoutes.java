@@ -56,8 +56,7 @@ public final class NodeRoutes {
 
     private static Optional<String> problem(String value) {
         try {
-            Routes.parse(value);
-            return Optional.empty();
+            return Routes.parse(value).shadowed().map(problem -> SETTING + ": " + problem);
         } catch (IllegalArgumentException e) {
             return Optional.of(SETTING + ": " + e.getMessage());
         }

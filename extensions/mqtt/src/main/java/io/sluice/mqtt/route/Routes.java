@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -53,6 +54,20 @@ public final class Routes {
             }
         }
         return new Routes(routes, droppedHeader);
+    }
+
+    /** Why a route can never apply. {@link #parse} accepts such routes, because they may be stored. */
+    Optional<String> shadowed() {
+        for (int later = 1; later < routes.size(); later++) {
+            TopicFilter filter = routes.get(later).filter();
+            for (Route earlier : routes.subList(0, later)) {
+                if (earlier.covers(filter)) {
+                    return Optional.of("the route for " + UserText.quoted(filter.text()) + " never applies, because "
+                            + UserText.quoted(earlier.filter().text()) + " comes first and matches all its messages");
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** All Sluice topics that hold messages, with the default topic. */

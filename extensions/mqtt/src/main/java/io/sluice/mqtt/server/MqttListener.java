@@ -154,11 +154,13 @@ final class MqttListener {
     private void accepted(Channel channel, Port port) {
         var unused = channel.closeFuture().addListener(socketClosed);
         if (sockets.incrementAndGet() > socketsMax) {
-            if (socketsRefused.sum() == 0) {
-                LOG.warn(
-                        "closing new MQTT sockets, because {} are open: raise sluice.mqtt.connections.max or ulimit -n",
-                        socketsMax);
-            }
+            node.security()
+                    .audit()
+                    .refusals()
+                    .warn(
+                            "MQTT sockets",
+                            () -> "closing new MQTT sockets, because " + socketsMax
+                                    + " are open: raise sluice.mqtt.connections.max or ulimit -n");
             socketsRefused.increment();
             var unusedClose = channel.close();
             return;

@@ -96,6 +96,13 @@ final class BacklogIndex {
         prune(session);
     }
 
+    /** The next checkpoint stores the session. */
+    void dropBefore(StoredSession session, PartitionId partition, long offset) {
+        session.backlog.get(partition).dropBefore(offset);
+        session.backlog.values().removeIf(OffsetRanges::isEmpty);
+        changed.add(session);
+    }
+
     /** The session's record has been emitted, or removed. */
     void stored(StoredSession session) {
         changed.remove(session);

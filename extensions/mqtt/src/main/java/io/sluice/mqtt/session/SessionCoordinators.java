@@ -37,8 +37,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Runs a {@link SessionShard} for each partition of {@code __mqtt_sessions} that this node leads. Thread-safe. */
 public final class SessionCoordinators implements LeaderService, ReaderKind {
@@ -49,8 +47,6 @@ public final class SessionCoordinators implements LeaderService, ReaderKind {
                     "cleanup.policy", "compact",
                     "compression.type", "producer",
                     "max.message.bytes", InternalTopic.DEFAULT_MAX_MESSAGE_BYTES));
-
-    private static final Logger LOG = LoggerFactory.getLogger(SessionCoordinators.class);
 
     /** What the coordinators use of the other parts of MQTT. */
     public record Parts(Feed feed, Publisher publisher, NodeRoutes routes, SessionRelay relay, MqttMetrics metrics) {}
@@ -132,6 +128,33 @@ public final class SessionCoordinators implements LeaderService, ReaderKind {
         return needs;
     }
 
+    /** Finds the offline sessions whose messages a retention has deleted. A device that stays away would never tell. */
+    public void checkLogStarts() {
+        for (int coordinator = 0; coordinator < locator.partitions(); coordinator++) {
+            int index = coordinator;
+            coordinators.ask(
+                    index,
+                    (shard, nowMs) -> shard.firstWaiting()
+                            .forEach((partition, offset) -> checkLogStart(index, partition, offset)),
+                    notHere -> {});
+        }
+    }
+
+    private void checkLogStart(int coordinator, PartitionId partition, long offset) {
+        node.metadata().topic(partition.topicId()).ifPresent(topic -> {
+            var unused = node.backlogs()
+                    .from(topic.name(), partition.partition(), Long.MAX_VALUE)
+                    .thenAccept(log -> {
+                        if (log != null && log.start() > offset) {
+                            coordinators.ask(
+                                    coordinator,
+                                    (shard, nowMs) -> shard.deletedBefore(partition, log.start()),
+                                    moved -> {});
+                        }
+                    });
+        });
+    }
+
     private final class HostPorts implements ShardPorts {
         private final ShardHost<SessionShard> host;
 
@@ -180,10 +203,12 @@ public final class SessionCoordinators implements LeaderService, ReaderKind {
                     (reason.isFailure() ? parts.metrics().refusedWills : parts.metrics().wills).increment();
                 }
                 if (ended && reason.isFailure()) {
-                    LOG.warn(
-                            "The will of the MQTT client {} was refused: {}",
-                            UserText.quoted(will.clientId()),
-                            reason.text());
+                    parts.metrics()
+                            .log
+                            .warn(
+                                    "will " + reason.code(),
+                                    () -> "The will of the MQTT client " + UserText.quoted(will.clientId())
+                                            + " was refused: " + reason.text());
                 }
                 done.accept(ended);
             };
@@ -213,13 +238,13 @@ public final class SessionCoordinators implements LeaderService, ReaderKind {
         @Override
         public void missed(PartitionId partition, long fromOffset, long toOffset) {
             parts.metrics().gaps.increment();
-            LOG.warn(
-                    "Records were deleted before they were compared with offline MQTT sessions topicId={} partition={}"
-                            + " from={} to={}",
-                    partition.topicId(),
-                    partition.partition(),
-                    fromOffset,
-                    toOffset);
+            parts.metrics()
+                    .log
+                    .warn(
+                            "index gap",
+                            () -> "Records were deleted before they were compared with offline MQTT sessions topicId="
+                                    + partition.topicId() + " partition=" + partition.partition() + " from="
+                                    + fromOffset + " to=" + toOffset);
         }
     }
 }

@@ -14,7 +14,9 @@ import io.sluice.cluster.security.Principal;
 import io.sluice.cluster.security.UserText;
 import io.sluice.log.ErrorCode;
 import io.sluice.mqtt.MqttMetrics;
+import io.sluice.mqtt.feed.PartitionId;
 import io.sluice.mqtt.message.Reason;
+import io.sluice.mqtt.state.OffsetRanges;
 import io.sluice.mqtt.state.SessionState;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -82,6 +84,30 @@ public final class SessionShard implements Shard<SessionEvent> {
         Stream<Need> all = Stream.concat(unread, sessions.values().stream().flatMap(StoredSession::needs));
         return List.copyOf(Need.lowest(all.filter(need -> partitions.contains(need.partition())))
                 .values());
+    }
+
+    /** For each partition, the first offset that waits for an offline session. */
+    Map<PartitionId, Long> firstWaiting() {
+        Map<PartitionId, Long> first = new HashMap<>();
+        offline()
+                .forEach(session -> session.backlog.forEach(
+                        (partition, ranges) -> first.merge(partition, ranges.first(), Math::min)));
+        return first;
+    }
+
+    /** A session that is connected finds that out by itself. */
+    void deletedBefore(PartitionId partition, long logStart) {
+        offline().forEach(session -> {
+            OffsetRanges ranges = session.backlog.get(partition);
+            if (ranges != null && ranges.first() < logStart) {
+                metrics.missed(session.clientId, partition, ranges.first(), ranges.countBefore(logStart));
+                index.dropBefore(session, partition, logStart);
+            }
+        });
+    }
+
+    private Stream<StoredSession> offline() {
+        return sessions.values().stream().filter(session -> session.owner == null);
     }
 
     @Override
@@ -317,6 +343,13 @@ public final class SessionShard implements Shard<SessionEvent> {
         } else if (session.dueWill == null && session.successor != null) {
             accept(session, session.successor, !ended);
         } else if (session.dueWill == null && ended) {
+            if (session.expirySeconds > 0 && !session.backlog.isEmpty()) {
+                metrics.log.warn(
+                        "session expired",
+                        () -> "The session of the MQTT client " + UserText.quoted(session.clientId)
+                                + " has expired after " + session.expirySeconds
+                                + " s, and its waiting messages with it");
+            }
             delete(session);
         } else {
             if (changed) {

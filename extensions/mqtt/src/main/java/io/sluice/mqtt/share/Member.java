@@ -16,8 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One connection's worker in a share group. It locks many records at a time while few of them match, but keeps only
@@ -29,8 +27,6 @@ final class Member implements SharedSubscription {
 
     /** The most messages without a result. A client that acknowledges nothing must not use up the locks of a partition. */
     static final int LEASES_MAX = 100;
-
-    private static final Logger LOG = LoggerFactory.getLogger(Member.class);
 
     /** A third of the shortest lock. Messages go back to the group if the connection takes none between two ticks. */
     private static final int TICK_MS = 333;
@@ -231,11 +227,9 @@ final class Member implements SharedSubscription {
         }
         close();
         if (started) {
-            LOG.warn(
-                    "MQTT client {} leaves the group {}: {}",
-                    UserText.quoted(subscriber.clientId()),
-                    UserText.quoted(group.name),
-                    reason.text());
+            group.warn(
+                    "MQTT member " + reason.code(),
+                    () -> "loses the MQTT client " + UserText.quoted(subscriber.clientId()) + ": " + reason.text());
         }
         (started ? subscriber.failed() : subscriber.started()).accept(reason);
     }

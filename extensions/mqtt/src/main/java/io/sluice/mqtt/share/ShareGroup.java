@@ -30,6 +30,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -83,7 +84,16 @@ final class ShareGroup {
 
     /** Why the filter no longer has the topics that the member has joined with. */
     Optional<Reason> change() {
-        if (!routes.current().topicsOf(filter).equals(topics)) {
+        Set<String> current = routes.current().topicsOf(filter);
+        if (!current.equals(topics)) {
+            List<String> lost =
+                    topics.stream().filter(topic -> !current.contains(topic)).toList();
+            if (!lost.isEmpty()) {
+                warn(
+                        "MQTT group unrouted " + lost,
+                        () -> "no longer reads " + lost
+                                + ": what waits there stays in its lag, until a route leads there again");
+            }
             return Optional.of(
                     new Reason(Reason.UNSPECIFIED_ERROR, "The routes of the shared subscription have changed."));
         } else if (topicIds.values().stream()
@@ -156,7 +166,17 @@ final class ShareGroup {
     /** Null if the record does not route back, or does not match the filter. */
     private Message match(String topic, Record record) {
         Message message = routes.current().message(topic, record);
+        if (message == null) {
+            warn(
+                    "MQTT group skips",
+                    () -> "skips a record that does not route back to its topic topic=" + topic + " offset="
+                            + record.offset());
+        }
         return message != null && filter.matches(message.topic()) ? message : null;
+    }
+
+    void warn(String cause, Supplier<String> text) {
+        node.security().audit().refusals().warn(cause, () -> "The group " + UserText.quoted(name) + " " + text.get());
     }
 
     /** The code is valid in SUBACK and in DISCONNECT. */

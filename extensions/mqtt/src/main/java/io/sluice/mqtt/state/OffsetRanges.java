@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.state;
 
+import io.sluice.log.OffsetJumps;
 import java.util.Arrays;
 import java.util.Collection;
 
@@ -76,6 +77,14 @@ public final class OffsetRanges {
         for (int i = later.head; i < later.tail; i += 2) {
             add(later.bounds[i], later.bounds[i + 1], tail - head < 2 * SESSION_MAX);
         }
+    }
+
+    public long countBefore(long offset) {
+        long count = 0;
+        for (int i = head; i < tail && bounds[i] < offset; i += 2) {
+            count += OffsetJumps.between(bounds[i], Math.min(offset, bounds[i + 1]));
+        }
+        return count;
     }
 
     public void dropBefore(long offset) {

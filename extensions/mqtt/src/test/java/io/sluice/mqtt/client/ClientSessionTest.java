@@ -95,7 +95,7 @@ class ClientSessionTest {
                 request ->
                         request instanceof SessionRequest.Connect ? CompletableFuture.completedFuture(accepted) : saved,
                 new MqttLimits(100, 100, 10_000, 1 << 20, 64, 100, 3_600, 0, 0, 0),
-                new MqttMetrics(),
+                new MqttMetrics((partition, records) -> {}),
                 tasks::add,
                 () -> Instant.EPOCH,
                 () -> new UUID(0, 1));

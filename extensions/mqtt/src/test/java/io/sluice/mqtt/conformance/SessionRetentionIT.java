@@ -9,22 +9,33 @@ import io.sluice.cluster.config.SecuritySettings;
 import io.sluice.cluster.node.Calendar;
 import io.sluice.cluster.retention.DefaultRetention;
 import io.sluice.cluster.retention.Holdup;
+import io.sluice.cluster.retention.MissedRecords;
+import io.sluice.cluster.security.RefusalLog;
 import io.sluice.cluster.security.Session;
 import io.sluice.cluster.security.acl.Access;
 import io.sluice.cluster.security.acl.AclIndex;
 import io.sluice.cluster.security.acl.Authorizer;
 import io.sluice.kafka.testing.Cluster;
+import io.sluice.mqtt.session.ClientSummary;
+import io.sluice.mqtt.session.Clients;
+import io.sluice.testing.LogLines;
 import io.sluice.testing.NodeSettings;
 import io.sluice.testing.mqtt.Connect;
 import io.sluice.testing.mqtt.RawMqtt;
 import io.sluice.testing.mqtt.Version;
+import io.sluice.testing.node.Nodes;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The default retention waits for a stored session. */
+/** The default retention waits for a stored session, and any other deletion of its messages is reported. */
 class SessionRetentionIT {
     private final Calendar calendar = new Calendar();
 
@@ -59,6 +70,47 @@ class SessionRetentionIT {
                 assertThat(truck.receive().text()).isEqualTo("return");
                 await().until(() -> retention.holdups(access).isEmpty());
             }
+        }
+    }
+
+    @Test
+    void aSessionStaysForEverAndWhatIsDeletedWhileItIsAwayIsInTheVerdict(@TempDir Path data) throws Exception {
+        try (Cluster cluster = ConformanceBroker.start(data, Map.of("sluice.group.lag.interval.ms", "100"));
+                Admin admin = cluster.admin();
+                LogLines log = new LogLines(RefusalLog.class.getName())) {
+            // Given
+            var node = cluster.member(1).node();
+            RawMqtt.open(cluster.member(1).address(SecuritySettings.MQTT), Version.V3_1_1)
+                    .connect(client("truck").persistent())
+                    .subscribe("commands", 1)
+                    .disconnect();
+            Supplier<ClientSummary> session =
+                    () -> Nodes.await(node.service(Clients.class).list("truck", "", "", 1))
+                            .clients()
+                            .getFirst();
+            await().until(() -> session.get().node() < 0);
+            assertThat(session.get().expirySeconds()).isEqualTo(0xFFFF_FFFFL);
+            connect(cluster, client("office")).publish("commands", "deleted", 1).disconnect();
+            await().until(() -> session.get().waiting());
+            connect(cluster, client("office")).publish("commands", "kept", 1).disconnect();
+
+            // When
+            admin.deleteRecords(Map.of(new TopicPartition("mqtt", 0), RecordsToDelete.beforeOffset(1)))
+                    .all()
+                    .get();
+
+            // Then
+            await().untilAsserted(
+                            () -> assertThat(node.service(MissedRecords.class).notices())
+                                    .singleElement()
+                                    .asString()
+                                    .contains("MQTT session has missed 1 deleted record of mqtt"));
+            assertThat(log.containing("\"truck\" has missed")).hasSize(1);
+            try (RawMqtt truck = connect(cluster, client("truck").persistent())) {
+                assertThat(truck.receive().text()).isEqualTo("kept");
+            }
+            assertThat(cluster.member(1).metric("sluice.retention.missed.records"))
+                    .isOne();
         }
     }
 

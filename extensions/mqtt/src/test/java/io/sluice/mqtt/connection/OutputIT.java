@@ -23,6 +23,7 @@ import io.sluice.cluster.SluiceNode;
 import io.sluice.cluster.net.Transport;
 import io.sluice.cluster.quota.QuotaChange;
 import io.sluice.cluster.quota.QuotaEntity;
+import io.sluice.cluster.security.RefusalLog;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.TopicValidation;
 import io.sluice.cluster.share.ShareGroups;
@@ -147,7 +148,7 @@ class OutputIT {
         await().until(() -> memory.get() > LARGE.length);
         long others = Connections.OUTPUT_BYTES_MAX - LARGE.length;
 
-        try (LogLines log = new LogLines(Connections.class.getName())) {
+        try (LogLines log = new LogLines(RefusalLog.class.getName())) {
             // When
             memory.addAndGet(others);
             office.publish(message("second", LARGE).qos(1));

@@ -269,6 +269,21 @@ class FeedCoreTest {
     }
 
     @Test
+    void aSubscriptionThatBeganDuringAnOutageGetsTheRetainedMessagesAfterIt() {
+        Client client = client("o/1");
+        world.core.answered(B, null);
+        world.core.tick(CatchUp.TIMEOUT_MS, 0);
+
+        world.feed(B, List.of(message("o/1", "written before the outage", true)));
+
+        world.runLoop();
+        assertThat(client.changes)
+                .singleElement()
+                .satisfies(from -> assertThat(from).containsEntry(B, 0L));
+        assertThat(client.offsets).containsExactly(0L);
+    }
+
+    @Test
     void anOutageDelaysSubscribersOnlyUntilItsFirstTimeout() {
         // Given
         client("o/1");

@@ -18,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -141,6 +142,24 @@ class RoutesTest {
                 .message("mqtt", new Record(7, 0, text("a"), null, List.of(new Header(name, text(value)))));
 
         assertThat(reports).hasSize(dropped ? 1 : 0).allMatch(each -> each.contains("offset=7") && each.contains(name));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "a/#=all,a/b=one|true",
+                "a/{key}=one,a/+=other|true",
+                "a/b=one,a/#=all|false",
+                "#=all,$SYS/a=own|false"
+            })
+    void aRouteThatAnEarlierOneShadowsIsRefusedWhenItIsEnteredButOpensWhenItIsStored(String routes, boolean refused) {
+        Optional<String> problem =
+                NodeRoutes.clusterSettings().get(NodeRoutes.SETTING).apply(routes);
+
+        assertThat(problem.filter(text -> text.contains("never applies")).isPresent())
+                .isEqualTo(refused);
+        assertThat(Routes.parse(routes).topics()).hasSize(3);
     }
 
     @Test

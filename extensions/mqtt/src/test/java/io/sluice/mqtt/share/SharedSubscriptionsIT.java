@@ -23,6 +23,7 @@ import io.sluice.cluster.produce.ProducerIdentity;
 import io.sluice.cluster.produce.ProducerRecord;
 import io.sluice.cluster.produce.TransactionalProducer;
 import io.sluice.cluster.security.Principal;
+import io.sluice.cluster.security.RefusalLog;
 import io.sluice.cluster.security.Session;
 import io.sluice.cluster.security.acl.Access;
 import io.sluice.cluster.security.acl.Acl;
@@ -36,6 +37,7 @@ import io.sluice.cluster.share.queue.QueueService;
 import io.sluice.log.ErrorCode;
 import io.sluice.mqtt.message.Reason;
 import io.sluice.mqtt.route.NodeRoutes;
+import io.sluice.testing.LogLines;
 import io.sluice.testing.Patience;
 import io.sluice.testing.node.Nodes;
 import io.sluice.testing.node.OpenSecurity;
@@ -401,6 +403,30 @@ class SharedSubscriptionsIT {
         TestMember next = join("a", "deleted").acceptAll();
         publish("deleted", List.of("later"));
         assertThat(next.awaitMessages(1)).containsExactly("later");
+    }
+
+    @Test
+    void whatWaitsInATopicThatAGroupHasLostIsDeliveredWhenTheRouteIsBack() {
+        // Given
+        TestMember stalled = join("lost", "both/routed");
+        write("routed", "both/routed", List.of("waiting"), null);
+        try (LogLines log = new LogLines(RefusalLog.class.getName())) {
+            set(Controller.ResourceType.BROKER, "", NodeRoutes.SETTING, ROUTES.replace("=routed", "=detour"));
+            Nodes.await(stalled.failed);
+            assertThat(log.containing("no longer reads [routed]")).hasSize(1);
+        }
+        TestMember meanwhile = join("lost", "both/routed").acceptAll();
+        var key = new ShareKey("mqtt:lost/both/routed", topic("routed").id(), 0);
+        assertThat(Nodes.await(node.service(QueueService.class).queues().ask(new ShareRequest.Describe(key)))
+                        .lag())
+                .isOne();
+
+        // When
+        set(Controller.ResourceType.BROKER, "", NodeRoutes.SETTING, ROUTES);
+
+        // Then
+        Nodes.await(meanwhile.failed);
+        assertThat(join("lost", "both/routed").acceptAll().awaitMessages(1)).containsExactly("waiting");
     }
 
     @Test

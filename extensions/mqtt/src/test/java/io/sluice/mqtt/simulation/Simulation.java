@@ -17,7 +17,7 @@ final class Simulation {
 
     final Scheduler time;
     final Mistake mistake;
-    final MqttMetrics metrics = new MqttMetrics();
+    final MqttMetrics metrics = new MqttMetrics((partition, records) -> {});
     final List<SimulatedNode> nodes = new ArrayList<>();
     final List<ModelClient> clients = new ArrayList<>();
     final Map<Owner, SimulatedConnection> connections = new HashMap<>();
