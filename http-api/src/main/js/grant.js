@@ -10,18 +10,21 @@ const GRANT_MS = 10_000;
  * Rejects with `NO_GRANT` if another call may help, and else with `UNAUTHORIZED`.
  *
  * @param {GrantSource} source
+ * @param {AbortSignal} [signal] ends the wait
  * @returns {Promise<string>}
  */
-export async function newGrant(source) {
-  let grant, timer;
+export async function newGrant(source, signal) {
+  let grant, timer, abort;
   try {
     grant = await Promise.race([source(), new Promise((resolve, reject) => {
       timer = setTimeout(reject, GRANT_MS, `no answer in ${GRANT_MS} ms`);
+      signal?.addEventListener('abort', abort = () => reject(signal.reason));
     })]);
   } catch (cause) {
     throw new SluiceError('NO_GRANT', `the grant function failed: ${cause?.message ?? cause}`);
   } finally {
     clearTimeout(timer);
+    signal?.removeEventListener('abort', abort);
   }
   if (grant === null) throw new SluiceError('UNAUTHORIZED', 'the grant function returned null');
   if (/^sluice-grant\.[\w.-]+$/.test(grant)) return grant;

@@ -22,11 +22,12 @@ const RETRIABLE = new Set([
  * @property {(frame: any) => void} frame
  * @property {() => void} dropped called for each connection that ends
  * @property {(error: Error) => void} failed called when the link gives up
+ * @property {() => void} aborted called when the option `signal` is aborted while the link is open
  */
 
 /** The connection of a subscription, queue or query: one WebSocket after another, with login, back-off and failover. */
 export class Link {
-  #options; #owner; #urls; #Socket; #socket; #timer; #attempts = 0; #over = false;
+  #options; #owner; #urls; #Socket; #socket; #timer; #attempts = 0; #closed = new AbortController();
   #refusedGrants = 0; #renewing = false; #expired = false;
   // A path is a prefix, or the socket's own: both readings are tried until one opens.
   #readings = new Map(); #secondReading = false;
@@ -50,13 +51,27 @@ export class Link {
     if (!this.#Socket) throw new TypeError('no WebSocket here: give one as the option WebSocket');
   }
 
-  async connect() {
+  open() {
+    const { signal } = this.#options;
+    if (signal?.aborted) this.#owner.aborted();
+    else {
+      signal?.addEventListener('abort', this.#owner.aborted);
+      this.#connect();
+    }
+  }
+
+  get #over() {
+    return this.#closed.signal.aborted;
+  }
+
+  async #connect() {
     const [url] = this.#urls;
     const { grant, credentials } = this.#options;
     let socket, ticket, opened;
     try {
       ticket = await (grant || this.#options.ticket || credentials ? this.#ticket(url) : undefined);
     } catch (cause) {
+      if (this.#over) return;
       const error = grant ? cause : new SluiceError('NO_TICKET', cause.message);
       if (cause instanceof SluiceError && ['UNAUTHORIZED', 'FORBIDDEN'].includes(cause.code)) this.#owner.failed(cause);
       else this.#retry(error);
@@ -113,7 +128,8 @@ export class Link {
 
   close() {
     if (this.#over) return;
-    this.#over = true;
+    this.#closed.abort();
+    this.#options.signal?.removeEventListener('abort', this.#owner.aborted);
     this.#drop();
   }
 
@@ -141,7 +157,7 @@ export class Link {
     if (this.#renewing) return;
     this.#renewing = true;
     const socket = this.#socket;
-    const result = await newGrant(this.#options.grant).catch((error) => error);
+    const result = await newGrant(this.#options.grant, this.#closed.signal).catch((error) => error);
     this.#renewing = false;
     if (this.#socket !== socket) return;
     if (!(result instanceof SluiceError)) this.send({ type: 'authenticate', ticket: result });
@@ -158,7 +174,7 @@ export class Link {
   /** A page cannot see the status of a failed handshake, so it asks again with a plain request. */
   async #checkGrant(url, token) {
     this.#drop();
-    const request = { method: 'GET', signal: AbortSignal.timeout(OPEN_MS) };
+    const request = { method: 'GET', signal: this.#deadline() };
     const error = await call(this.#options.fetch ?? globalThis.fetch, url, '/v1/subscribe', {}, { token }, request)
       .catch((cause) => cause);
     if (error?.code === 'UNAUTHORIZED') this.error(error, true, false, ++this.#refusedGrants < GRANT_ATTEMPTS);
@@ -168,11 +184,15 @@ export class Link {
   /** Without `ticket` and `credentials`, the page's cookie identifies the user. */
   async #ticket(url) {
     const { grant, ticket, credentials, fetch = globalThis.fetch } = this.#options;
-    if (grant) return newGrant(grant);
+    if (grant) return newGrant(grant, this.#closed.signal);
     if (ticket) return ticket(url);
     const node = new URL(url);
     if (!node.pathname.endsWith('/v1/subscribe')) node.pathname = '/';
-    return (await call(fetch, node, '/v1/tickets', {}, credentials, { signal: AbortSignal.timeout(OPEN_MS) })).ticket;
+    return (await call(fetch, node, '/v1/tickets', {}, credentials, { signal: this.#deadline() })).ticket;
+  }
+
+  #deadline() {
+    return AbortSignal.any([this.#closed.signal, AbortSignal.timeout(OPEN_MS)]);
   }
 
   /** `urls`: the nodes to try first; at once, unless the client was just redirected. */
@@ -184,7 +204,7 @@ export class Link {
     this.#secondReading = Boolean(other) && !this.#secondReading;
     if (this.#secondReading) {
       // the two readings count as one attempt
-      this.#timer = setTimeout(() => this.connect());
+      this.#timer = setTimeout(() => this.#connect());
       return;
     }
     const lost = new SluiceError('CONNECTION_LOST', `no connection to ${this.#urls[0]}`);
@@ -194,12 +214,14 @@ export class Link {
     }
     // the first failure is not reported, because the next attempt usually succeeds
     if (this.#attempts && !error && !urls) this.tell(lost);
+    // The listener may have closed the link.
+    if (this.#over) return;
     if (urls?.length) this.#urls = [...new Set([...urls, ...this.#urls])];
     else this.#urls.push(this.#urls.shift());
     const backoff = Math.min(10_000, 100 * 2 ** Math.min(this.#attempts, 10));
     const wait = urls?.length && !this.#attempts ? 0 : backoff * (0.5 + Math.random() / 2);
     this.#attempts++;
-    this.#timer = setTimeout(() => this.connect(), wait);
+    this.#timer = setTimeout(() => this.#connect(), wait);
   }
 
   /** A connection that is silent for this long counts as lost. */

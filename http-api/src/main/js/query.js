@@ -50,10 +50,9 @@ class Query {
       frame: (frame) => this.#onFrame(frame),
       dropped: () => this.#dropped(),
       failed: (error) => this.#end(error),
+      aborted: () => this.close(),
     });
-    options.signal?.addEventListener('abort', () => this.close(), { once: true });
-    if (options.signal?.aborted) this.close();
-    else this.#link.connect();
+    this.#link.open();
   }
 
   close() {
@@ -67,6 +66,7 @@ class Query {
   }
 
   next() {
+    if (this.#options.signal?.aborted) this.close();
     return new Promise((resolve, reject) => {
       this.#waiting.push({ resolve, reject });
       this.#advance();

@@ -52,13 +52,13 @@ class Queue {
       frame: (frame) => this.#onFrame(frame),
       dropped: () => this.#dropped(),
       failed: (error) => this.#end(error),
+      aborted: () => this.close(),
     });
-    options.signal?.addEventListener('abort', () => this.close(), { once: true });
-    if (options.signal?.aborted) this.close();
-    else this.#link.connect();
+    this.#link.open();
   }
 
   close() {
+    this.#error = undefined;
     this.#end();
   }
 
@@ -67,6 +67,7 @@ class Queue {
   }
 
   next() {
+    if (this.#options.signal?.aborted) this.close();
     return new Promise((resolve, reject) => {
       this.#waiting.push({ resolve, reject });
       this.#advance();
@@ -162,7 +163,7 @@ class Queue {
   #dropped() {
     this.#running = false;
     this.#credit = 0;
-    if (this.#options.ack !== 'auto') this.#ready = [];
+    if (this.#over || this.#options.ack !== 'auto') this.#ready = [];
     this.#held.forEach((timer) => clearTimeout(timer));
     this.#held.clear();
     this.#refused = new WeakSet();

@@ -44,16 +44,13 @@ export class Subscription {
       frame: (frame) => this.#onFrame(frame),
       dropped: () => this.#dropped(),
       failed: (error) => this.#end(error),
+      aborted: () => this.close(),
     });
     this.#left = options.limit ?? Infinity;
     this.#records = Math.min(options.window?.records ?? 1000, this.#left);
     this.#bytes = options.window?.bytes ?? 1 << 20;
     if (!(this.#records > 0 && this.#bytes > 0)) throw new RangeError('limit and window must be above 0');
-    if (options.signal?.aborted) this.#over = true;
-    else {
-      options.signal?.addEventListener('abort', () => this.close(), { once: true });
-      this.#link.connect();
-    }
+    this.#link.open();
   }
 
   /** The position vector after the last record that was taken: give it as `from: { offsets }` to go on there. */
@@ -88,6 +85,8 @@ export class Subscription {
   }
 
   close() {
+    this.#queue = [];
+    this.#snapshots = this.#error = undefined;
     this.#end();
   }
 
@@ -96,7 +95,7 @@ export class Subscription {
   }
 
   next() {
-    if (this.#left < 1) this.return();
+    if (this.#left < 1 || this.#options.signal?.aborted) this.close();
     for (;;) {
       const removal = this.#queue[0]?.removals?.pop();
       if (removal) {
@@ -122,8 +121,7 @@ export class Subscription {
   }
 
   return(value) {
-    this.#end();
-    this.#queue = [];
+    this.close();
     return Promise.resolve({ value, done: true });
   }
 
@@ -255,6 +253,7 @@ export class Subscription {
 
   /** An entry with `removals`, even with none, waits until the loop has finished with the record before it. */
   #put(entry) {
+    if (this.#over) return;
     merge(this.#received ??= {}, entry.positions);
     if (entry.record || entry.removals || (entry.tell && this.#queue.length)) this.#queue.push(entry);
     else {

@@ -35,6 +35,10 @@ export class FakeNode {
     return this.sockets.at(-1);
   }
 
+  get timers() {
+    return this.#timers.size;
+  }
+
   /** Advances the clock, and runs all that is due. */
   async pass(ms = 1) {
     await new Promise(setImmediate);

@@ -20,6 +20,7 @@ final class Connection implements SocketLink.Owner {
     private SocketLink link;
     private int refusedGrants;
     private ScheduledFuture<?> silence;
+    private volatile boolean muted;
 
     /**
      * A connection that is none yet.
@@ -46,6 +47,15 @@ final class Connection implements SocketLink.Owner {
 
     Delivery nextDelivery() {
         return deliveries.remove();
+    }
+
+    /** From any thread. The core hears nothing more of any link, also of what has arrived already. */
+    void mute() {
+        muted = true;
+    }
+
+    private boolean isHeard(SocketLink from) {
+        return link == from && !muted;
     }
 
     void disconnect() {
@@ -82,11 +92,11 @@ final class Connection implements SocketLink.Owner {
     @Override
     public void onFrame(SocketLink from, ServerFrame frame, int bytes) {
         post.accept(() -> {
-            if (link == from && frame instanceof ServerFrame.Deliveries locked) {
+            if (isHeard(from) && frame instanceof ServerFrame.Deliveries locked) {
                 deliveries.addAll(from.acks().received(locked));
                 events.onFrame(locked.records());
                 deliveries.clear();
-            } else if (link == from) {
+            } else if (isHeard(from)) {
                 events.onFrame(frame);
             }
             from.consumed(bytes);
@@ -121,7 +131,7 @@ final class Connection implements SocketLink.Owner {
 
     private void ifCurrent(SocketLink from, Runnable event) {
         post.accept(() -> {
-            if (link == from) {
+            if (isHeard(from)) {
                 event.run();
             }
         });

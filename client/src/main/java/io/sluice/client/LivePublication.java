@@ -14,6 +14,7 @@ abstract class LivePublication<T> extends LiveStream implements Flow.Subscriptio
     private final Consumer<LivePublication<?>> onEnd;
     private final AtomicLong requested = new AtomicLong();
     private volatile boolean cancelled;
+    private volatile boolean closed;
     private volatile boolean ended;
 
     /** Null when it is over, so that who keeps the subscription does not keep the subscriber. */
@@ -27,8 +28,19 @@ abstract class LivePublication<T> extends LiveStream implements Flow.Subscriptio
 
     abstract PublisherCore core();
 
-    /** Ends the stream with an error, from any thread. */
-    abstract void fail(String code, String message);
+    /**
+     * Ends the stream with {@link SluiceException#CLOSED}, from any thread. What has arrived is not delivered any more,
+     * but earlier commits are still sent.
+     */
+    final void close() {
+        closed = true;
+        muteConnection();
+        post(() -> core().fail(failure(SluiceException.CLOSED, "the client was closed")));
+    }
+
+    SluiceException failure(String code, String message) {
+        return new SluiceException(code, message);
+    }
 
     /** Nothing else reaches the subscriber before {@code onSubscribe} has returned. */
     final void start() {
@@ -55,8 +67,9 @@ abstract class LivePublication<T> extends LiveStream implements Flow.Subscriptio
         wake();
     }
 
-    final boolean isCancelled() {
-        return cancelled;
+    /** Whether the program has ended the stream, and so wants no more elements or notices. */
+    final boolean isStopped() {
+        return cancelled || closed;
     }
 
     final boolean isOver() {
@@ -116,9 +129,9 @@ abstract class LivePublication<T> extends LiveStream implements Flow.Subscriptio
 
     // --- what the core wants
 
-    /** Returns false if the subscriber has cancelled. */
+    /** Returns false if the program has ended the stream. */
     public final boolean next(T element) {
-        if (cancelled) {
+        if (isStopped()) {
             return false;
         }
         try {

@@ -22,9 +22,4 @@ final class LiveQuery extends LivePublication<Row> implements QueryCore.Output {
     PublisherCore core() {
         return core;
     }
-
-    @Override
-    void fail(String code, String message) {
-        post(() -> core.fail(new SluiceException(code, message)));
-    }
 }

@@ -60,6 +60,11 @@ abstract class LiveStream implements ConnectionOutput {
         return connection.nextDelivery();
     }
 
+    /** From any thread. */
+    final void muteConnection() {
+        connection.mute();
+    }
+
     final void forgetEvents() {
         events.clear();
     }

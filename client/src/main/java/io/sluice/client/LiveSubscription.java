@@ -34,8 +34,8 @@ final class LiveSubscription extends LivePublication<Record> implements Subscrip
     }
 
     @Override
-    void fail(String code, String message) {
-        post(() -> core.fail(new SluiceException(code, message, core.positions())));
+    SluiceException failure(String code, String message) {
+        return new SluiceException(code, message, core.positions());
     }
 
     @Override
@@ -55,6 +55,6 @@ final class LiveSubscription extends LivePublication<Record> implements Subscrip
 
     @Override
     public SubscriptionListener listener() {
-        return isCancelled() ? SubscriptionListener.NONE : what.listener();
+        return isStopped() ? SubscriptionListener.NONE : what.listener();
     }
 }

@@ -26,17 +26,12 @@ final class LiveTable extends LivePublication<Map<String, Record>> implements Ta
     }
 
     @Override
-    void fail(String code, String message) {
-        post(() -> core.fail(new SluiceException(code, message)));
-    }
-
-    @Override
     public void later(Runnable task) {
         post(task);
     }
 
     @Override
     public SubscriptionListener listener() {
-        return isCancelled() ? SubscriptionListener.NONE : listener;
+        return isStopped() ? SubscriptionListener.NONE : listener;
     }
 }

@@ -166,7 +166,7 @@ public final class SluiceClient implements AutoCloseable {
     private <P extends LivePublication<?>> P register(P subscription) {
         subscriptions.add(subscription);
         if (closed) {
-            subscription.fail(SluiceException.CLOSED, "the client was closed");
+            subscription.close();
         }
         return subscription;
     }
@@ -236,7 +236,7 @@ public final class SluiceClient implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        subscriptions.forEach(subscription -> subscription.fail(SluiceException.CLOSED, "the client was closed"));
+        subscriptions.forEach(LivePublication::close);
         producers.forEach(producer -> producer.fail(SluiceException.CLOSED, "the client was closed"));
         requests.forEach(SluiceClient::stop);
         for (AckChannel channel : lingering) {

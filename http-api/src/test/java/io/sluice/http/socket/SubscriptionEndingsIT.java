@@ -9,7 +9,11 @@ import io.sluice.cluster.security.acl.Acl;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.testing.Web;
+import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +34,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SubscriptionEndingsIT {
     @RegisterExtension
     static final QueueNode NODE = new QueueNode();
+
+    private static final int LARGE_RECORDS = 16;
 
     enum Ending {
         UNSUBSCRIBE,
@@ -52,8 +58,7 @@ class SubscriptionEndingsIT {
 
             end(ending, socket, topic);
 
-            await().until(() ->
-                    NODE.web.metric("sluice.subscriptions") + NODE.web.metric("sluice.subscription.memory.bytes") == 0);
+            awaitFreed();
             if (ending != Ending.ABORT) {
                 socket.say("{'type':'credit','id':'s','records':500}");
                 socket.expectError("UNKNOWN_SUBSCRIPTION");
@@ -66,14 +71,80 @@ class SubscriptionEndingsIT {
             case UNSUBSCRIBE -> socket.say("{'type':'unsubscribe','id':'s'}");
             case ABORT -> socket.socket.abort();
             case ERROR -> {
-                NODE.web.send(NODE.request("root", "/v1/topics/" + topic).DELETE());
+                delete(topic);
                 socket.expectError("TOPIC_DELETED");
             }
             case REVOCATION -> {
-                change(Acl.deny(Principal.user("ann"), Operation.READ, Resource.topic(topic)));
+                revoke(topic);
                 socket.expectError("FORBIDDEN");
             }
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aStreamOfEventsWhoseReaderHasStalledEnds(Ending ending) throws Exception {
+        // Given more than the buffers of a socket hold
+        String topic = "events-" + ending;
+        NODE.queue(topic, 0);
+        for (int i = 0; i < LARGE_RECORDS; i++) {
+            NODE.post("/v1/topics/" + topic + "/records", "[{'value':'" + "x".repeat(500_000) + "'}]");
+        }
+        change(Acl.allow(Principal.user("ann"), Operation.READ, Resource.topic(topic)));
+        try (Socket socket = stalledStream(topic)) {
+            await().until(() -> NODE.web.metric("sluice.subscriptions") == 1
+                    && socket.getInputStream().available() > 1_000);
+
+            // When
+            switch (ending) {
+                case UNSUBSCRIBE -> socket.close();
+                case ABORT -> {
+                    socket.setSoLinger(true, 0);
+                    socket.close();
+                }
+                case ERROR -> delete(topic);
+                case REVOCATION -> revoke(topic);
+            }
+
+            // Then
+            if (ending != Ending.ERROR) {
+                // A subscription that is behind learns of a deletion only when it reads again.
+                awaitFreed();
+            }
+            if (!socket.isClosed()) {
+                String rest = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                assertThat(rest.lines().filter(line -> line.startsWith("event: ")))
+                        .containsOnlyOnce("event: problem")
+                        .endsWith("event: problem");
+                awaitFreed();
+            }
+        }
+    }
+
+    private static Socket stalledStream(String topic) throws IOException {
+        URI node = NODE.web.uri("/");
+        Socket socket = new Socket();
+        socket.setReceiveBufferSize(16 << 10);
+        socket.connect(new InetSocketAddress(node.getHost(), node.getPort()));
+        String request = "GET /v1/topics/" + topic + "/stream?from=earliest HTTP/1.1\r\nHost: " + node.getAuthority()
+                + "\r\nAuthorization: Bearer " + NODE.token("ann") + "\r\nConnection: close\r\n\r\n";
+        socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+        return socket;
+    }
+
+    private static void awaitFreed() {
+        await().untilAsserted(() -> {
+            assertThat(NODE.web.metric("sluice.subscriptions")).isZero();
+            assertThat(NODE.web.metric("sluice.subscription.memory.bytes")).isZero();
+        });
+    }
+
+    private static void delete(String topic) throws Exception {
+        NODE.web.send(NODE.request("root", "/v1/topics/" + topic).DELETE());
+    }
+
+    private static void revoke(String topic) {
+        change(Acl.deny(Principal.user("ann"), Operation.READ, Resource.topic(topic)));
     }
 
     private static void change(Acl acl) {
