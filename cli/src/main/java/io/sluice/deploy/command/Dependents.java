@@ -17,6 +17,9 @@ import org.apache.kafka.common.errors.ApiException;
 
 /** Finds what would miss the records of a topic, before a command deletes them. */
 final class Dependents {
+    /** The group of a live query outlasts it for a while, and a live query stores nothing. */
+    private static final String LIVE_QUERIES = EngineResources.QUERY_PREFIX + "live-";
+
     private Dependents() {}
 
     /** For each topic that has any, a clause that names its queries and sinks, and the groups with unread records. */
@@ -25,6 +28,9 @@ final class Dependents {
         try {
             for (GroupListing listing : connection.await(admin.listGroups().all())) {
                 String group = listing.groupId();
+                if (group.startsWith(LIVE_QUERIES)) {
+                    continue;
+                }
                 boolean share = listing.type().equals(Optional.of(GroupType.SHARE));
                 new AnyGroup(connection, admin, group, share).progress().forEach((partition, progress) -> {
                     if (topics.contains(partition.topic())
@@ -47,7 +53,7 @@ final class Dependents {
 
     private static String name(String group, boolean share) {
         if (group.startsWith(EngineResources.QUERY_PREFIX)) {
-            return "the query "
+            return "the query whose id ends in _"
                     + group.substring(EngineResources.QUERY_PREFIX.length()).replaceFirst("_query$", "");
         }
         return (share ? "the queue " : "the group ") + UserText.quoted(group);

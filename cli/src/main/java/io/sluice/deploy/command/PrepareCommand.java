@@ -112,7 +112,7 @@ final class PrepareCommand implements Callable<Integer> {
                 http.resolve("/v1/subscribe"),
                 "{\"type\":\"subscribe\",\"id\":\"a\",\"topics\":[\"rehearsal\"],\"from\":\"earliest\",\"credit\":{\"records\":10}}",
                 "\"records\"");
-        run(List.of("topics", "delete", "rehearsal"), address);
+        run(List.of("topics", "delete", "rehearsal", "--yes"), address);
     }
 
     /** Says something over a WebSocket, until there is an answer with a word in it. */

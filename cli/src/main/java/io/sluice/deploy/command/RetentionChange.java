@@ -2,12 +2,16 @@
 package io.sluice.deploy.command;
 
 import static io.sluice.deploy.command.TopicsCommand.plural;
+import static org.apache.kafka.common.config.TopicConfig.CLEANUP_POLICY_COMPACT;
 import static org.apache.kafka.common.config.TopicConfig.CLEANUP_POLICY_CONFIG;
 import static org.apache.kafka.common.config.TopicConfig.CLEANUP_POLICY_DELETE;
+import static org.apache.kafka.common.config.TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG;
+import static org.apache.kafka.common.config.TopicConfig.RETENTION_BYTES_CONFIG;
 import static org.apache.kafka.common.config.TopicConfig.RETENTION_MS_CONFIG;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -19,8 +23,11 @@ import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSynonym;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.AuthorizationException;
 
 /** Finds the records that a change of a topic's settings would let expire, so that the command can ask first. */
 record RetentionChange(Connection connection, Admin admin, TopicDescription topic) {
@@ -29,18 +36,67 @@ record RetentionChange(Connection connection, Admin admin, TopicDescription topi
     void confirm(List<AlterConfigOp> changes, Confirmation confirmation) throws Exception {
         List<ConfigEntry> entries = changes.stream()
                 .map(AlterConfigOp::configEntry)
-                .filter(entry ->
-                        List.of(RETENTION_MS_CONFIG, CLEANUP_POLICY_CONFIG).contains(entry.name()))
+                .filter(entry -> List.of(RETENTION_MS_CONFIG, RETENTION_BYTES_CONFIG, CLEANUP_POLICY_CONFIG)
+                        .contains(entry.name()))
                 .toList();
         if (entries.isEmpty()) {
             return;
         }
         Config now = describe();
-        long keptMs = keptMs(key -> changed(now.get(key), entries));
-        long records = keptMs < keptMs(key -> now.get(key).value()) ? olderThan(keptMs) : 0;
-        if (records > 0) {
-            confirmation.ask("let the retention delete up to " + plural(records, "record") + " of " + topic.name()
+        UnaryOperator<String> before = key -> now.get(key).value();
+        UnaryOperator<String> after = key -> changed(now.get(key), entries);
+        // The default retention waits for readers and counts from a record's arrival, so even a longer time can delete.
+        boolean leavesDefault = now.get(RETENTION_MS_CONFIG).isDefault()
+                && entries.stream()
+                        .anyMatch(entry -> entry.name().equals(RETENTION_MS_CONFIG) && entry.value() != null);
+        long ms = limit(after, RETENTION_MS_CONFIG);
+        long bytes = limit(after, RETENTION_BYTES_CONFIG);
+        long old = ms < (leavesDefault ? FOR_EVER : limit(before, RETENTION_MS_CONFIG)) ? olderThan(ms) : 0;
+        List<String> losses = new ArrayList<>();
+        if (old > 0) {
+            losses.add("the retention delete up to " + plural(old, "record"));
+        }
+        if (bytes < limit(before, RETENTION_BYTES_CONFIG) && hasRecords() && mayExceed(bytes, now)) {
+            losses.add("the size limit delete the oldest records");
+        }
+        if (compacts(after) && !compacts(before) && hasRecords()) {
+            losses.add("compaction delete all but the newest record of each key");
+        }
+        if (!losses.isEmpty()) {
+            confirmation.ask("let " + String.join(" and ", losses) + " of " + topic.name()
                     + Dependents.of(connection, admin, List.of(topic.name())).getOrDefault(topic.name(), ""));
+        }
+    }
+
+    private static boolean compacts(UnaryOperator<String> settings) {
+        return settings.apply(CLEANUP_POLICY_CONFIG).contains(CLEANUP_POLICY_COMPACT);
+    }
+
+    private boolean hasRecords() throws Exception {
+        return PartitionOffsets.of(connection, admin, TopicsCommand.served(List.of(topic)))
+                        .records()
+                > 0;
+    }
+
+    /** The nodes tell only what is on their disks, and only to those who may describe the cluster. */
+    private boolean mayExceed(long bytes, Config settings) throws Exception {
+        if (Boolean.parseBoolean(settings.get(REMOTE_LOG_STORAGE_ENABLE_CONFIG).value())) {
+            return true;
+        }
+        List<Integer> leaders = topic.partitions().stream()
+                .map(TopicPartitionInfo::leader)
+                .filter(leader -> leader != null && !leader.isEmpty())
+                .map(Node::id)
+                .distinct()
+                .toList();
+        try {
+            return connection.await(admin.describeLogDirs(leaders).allDescriptions()).values().stream()
+                    .flatMap(folders -> folders.values().stream())
+                    .flatMap(folder -> folder.replicaInfos().entrySet().stream())
+                    .anyMatch(replica -> replica.getKey().topic().equals(topic.name())
+                            && replica.getValue().size() > bytes);
+        } catch (AuthorizationException unknown) {
+            return true;
         }
     }
 
@@ -52,11 +108,11 @@ record RetentionChange(Connection connection, Admin admin, TopicDescription topi
                 .get(resource);
     }
 
-    private static long keptMs(UnaryOperator<String> settings) {
+    private static long limit(UnaryOperator<String> settings, String key) {
         try {
-            long millis = Long.parseLong(settings.apply(RETENTION_MS_CONFIG).strip());
-            return millis >= 0 && settings.apply(CLEANUP_POLICY_CONFIG).contains(CLEANUP_POLICY_DELETE)
-                    ? millis
+            long limit = Long.parseLong(settings.apply(key).strip());
+            return limit >= 0 && settings.apply(CLEANUP_POLICY_CONFIG).contains(CLEANUP_POLICY_DELETE)
+                    ? limit
                     : FOR_EVER;
         } catch (NumberFormatException refusedByTheNode) {
             return FOR_EVER;

@@ -165,18 +165,22 @@ public final class TopicsCommand {
         }
     }
 
-    @Command(description = "Delete topics and all their records.")
+    @Command(description = "Delete topics and all their records. Asks first if a topic has readers.")
     int delete(
             @Mixin Connection connection,
             @Mixin Output output,
+            @Mixin Confirmation confirmation,
             @Parameters(paramLabel = "TOPIC", arity = "1..*") List<String> names,
             @Option(names = "--if-exists", description = "Do not fail if a topic does not exist.") boolean ifExists)
             throws Exception {
         List<Map<String, Object>> json = new ArrayList<>();
         int exitCode = 0;
         try (Admin admin = connection.admin()) {
-            Dependents.of(connection, admin, names)
-                    .forEach((name, readers) -> output.warn("deleting " + name + readers));
+            List<String> read = new ArrayList<>();
+            Dependents.of(connection, admin, names).forEach((name, readers) -> read.add(name + readers));
+            if (!read.isEmpty()) {
+                confirmation.ask("delete " + String.join("; and ", read));
+            }
             var results = admin.deleteTopics(names).topicNameValues();
             for (String name : names) {
                 boolean deleted = false;

@@ -82,7 +82,7 @@ class ClusterCommandIT {
                     "sluice: node 2 still has 1 replica: start and drain it, or run sluice cluster unregister 2 --lost\n");
 
             // And when nothing is left on it
-            assertThat(run("topics", "delete", "spread").exitCode()).isZero();
+            assertThat(run("topics", "delete", "spread", "--yes").exitCode()).isZero();
             awaitCheck("");
             Awaitility.await("it can be unregistered")
                     .atMost(ELECTED_WITHIN)

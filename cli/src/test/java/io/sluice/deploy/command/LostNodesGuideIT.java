@@ -79,7 +79,7 @@ class LostNodesGuideIT {
         assertThat(refused.exitCode()).isEqualTo(1);
         assertThat(refused.out()).isEqualTo("only copy  single-0\n");
 
-        succeed("topics delete single");
+        succeed("topics delete single --yes");
         acknowledged.remove("single");
         await().until(() -> nodes().stream()
                 .allMatch(node -> node.metadata().topic("single").isEmpty()));

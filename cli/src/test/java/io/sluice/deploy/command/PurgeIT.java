@@ -78,11 +78,40 @@ class PurgeIT {
                 "configure",
                 topic,
                 "retention.ms=" + Duration.ofDays(36_500).toMillis());
-        cli.out("topics", "configure", topic, "cleanup.policy=compact", "retention.ms=7");
+        cli.out("topics", "configure", topic, "cleanup.policy=compact", "retention.ms=7", "--yes");
 
         Said said = cli.run("", "topics", "configure", topic, "--default", "cleanup.policy");
 
         assertThat(said.err()).contains("delete up to 6 records");
+    }
+
+    @Test
+    void aSizeIsConfirmedOnlyIfAPartitionIsLarger() {
+        cli.out("topics", "configure", topic, "retention.bytes=1000000000");
+
+        Said said = cli.run("", "topics", "configure", topic, "retention.bytes=10");
+
+        assertThat(said.err()).contains("let the size limit delete the oldest records of " + topic, "add --yes");
+    }
+
+    @Test
+    void compactionHasToBeConfirmed() {
+        Said said = cli.run("", "topics", "configure", topic, "cleanup.policy=compact");
+
+        assertThat(said.err()).contains("let compaction delete all but the newest record of each key", "add --yes");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"purge", "delete"})
+    void readersAreNamedWhileTheRecordsAreStillThere(String command) {
+        cli.out("groups", "reset", topic, "--topic", topic, "--to", "earliest");
+
+        Said said = cli.run("", "topics", command, topic);
+
+        assertThat(said.exitCode()).isEqualTo(2);
+        assertThat(said.err()).contains(topic + ", which is read by the group ", "add --yes");
+        assertThat(left()).isEqualTo("2001 2001 2002 2002 2003 2003");
+        assertThat(cli.out("topics", command, topic, "--yes")).startsWith("deleted ");
     }
 
     @Test
@@ -99,7 +128,7 @@ class PurgeIT {
 
     @Test
     void aCompactedTopicIsRefusedInWords() {
-        cli.out("topics", "configure", topic, "cleanup.policy=compact");
+        cli.out("topics", "configure", topic, "cleanup.policy=compact", "--yes");
 
         assertThat(cli.run("", "topics", "purge", topic, "--yes").err())
                 .startsWith("sluice: topic " + topic + " is compacted: ");

@@ -50,7 +50,7 @@ class GuidesIT {
         follow(steps("consumer-groups.md"));
         followTheGuideToKafkaStreams();
         follow(steps("rest.md"));
-        user.type("./sluice topics delete orders").awaitEnd(); // the next guide creates it again
+        user.type("./sluice topics delete orders --yes").awaitEnd(); // the next guide creates it again
         follow(steps("clients.md"));
         follow(Step.of(SchemasGuideIT.part("# Schemas", "## Connectors")));
         follow(Step.of(queues.substring(0, queues.indexOf("## Kafka clients\n"))));
