@@ -22,18 +22,34 @@ public final class Notices {
 
     /** Those that a client may see, the severe ones first. */
     public static List<Notice> of(Node node, Access access) {
-        if (!access.allows(Operation.DESCRIBE, Resource.CLUSTER)) {
-            return List.of();
-        }
-        return Stream.of(
+        boolean seesCluster = access.allows(Operation.DESCRIBE, Resource.CLUSTER);
+        List<Notice> all = Stream.of(
                         node.findService(BackupService.class).stream()
                                 .flatMap(backups -> backups.notices(access.allows(Operation.ALTER, Resource.CLUSTER))),
                         stoppedWrites(node),
                         node.findService(MissedRecords.class).stream().flatMap(MissedRecords::notices))
                 .flatMap(notices -> notices)
+                // The other kinds tell of backups and groups, and not only of a topic.
+                .filter(notice -> seesCluster || notice.kind() == Notice.Kind.WRITES)
                 .filter(notice ->
                         notice.topic().isEmpty() || access.allows(Operation.DESCRIBE, Resource.topic(notice.topic())))
-                .limit(SHOWN_MAX)
+                .toList();
+        return shortened(all, node.id());
+    }
+
+    /** The first ones, and one that counts the others. */
+    static List<Notice> shortened(List<Notice> all, int node) {
+        if (all.size() <= SHOWN_MAX) {
+            return all;
+        }
+        List<Notice> others = all.subList(SHOWN_MAX - 1, all.size());
+        Notice count = new Notice(
+                others.getFirst().kind(),
+                others.stream().anyMatch(Notice::severe),
+                "",
+                "node " + node + " has " + others.size() + " more findings",
+                "They appear when the others are resolved.");
+        return Stream.concat(all.stream().limit(SHOWN_MAX - 1), Stream.of(count))
                 .toList();
     }
 
