@@ -163,3 +163,19 @@ test('a topic names its own damaged ranges', () => {
   assert.equal(damageOf(scrub, 'orders'), 'Damaged: partition 1 on node 2, offsets 5-9.');
   assert.equal(damageOf(scrub, 'intact'), '');
 });
+
+test('a finding that names only some topics or readers counts the others', () => {
+  const troubled = ['a', 'b', 'c', 'd', 'e', 'f', 'g'];
+  const totals = {
+    troubled, leaderlessTopics: 0, underReplicated: 7,
+    possibleLoss: 9, possibleLossPartitions: troubled.map((topic) => ({ topic, partition: 0 })),
+    holdups: troubled.map((topic) => ({ reader: 'the group "g"', topic, records: 1 })),
+  };
+  const damage = troubled.map((topic) => ({ topic, state: 'no-good-copy' }));
+  const scrub = { missing: [], nodes: [{ node: 1, damage, resolved: [], unchecked: [], check: {} }] };
+
+  const all = findings({ cluster: { controller: 1 }, nodes: [], totals, scrub });
+
+  assert.deepEqual(all.slice(0, 3).map(({ links }) => links.at(-1).text), ['and 4 more', 'and 2 more', 'and 2 more']);
+  assert.equal(all.at(-1).title, 'Retention waits for 2 more readers');
+});

@@ -13,6 +13,8 @@ const [data, count, images] = process.argv.slice(2);
 const [mapLink, customerLink] = readFileSync(`${data}/pages.log`, 'utf8').match(/http\S+/g);
 const PATIENCE_MS = 90_000;
 const MINUTE_MS = 60_000;
+/** After this time the pages say that they get nothing. */
+const SILENCE_MS = 30_000;
 const hosts = new Set();
 const errors = [];
 
@@ -38,6 +40,7 @@ async function open(browser, link) {
   page.on('console', (message) => /Content Security Policy/.test(message.text()) && errors.push(message.text()));
   page.on('request', (request) => hosts.add(new URL(request.url()).host));
   page.on('websocket', (socket) => hosts.add(new URL(socket.url()).host));
+  await page.clock.install();
   await page.goto(link);
   return page;
 }
@@ -95,6 +98,15 @@ async function checkSums(map, positions) {
     await map.locator('tbody td:nth-child(2)').allTextContents(),
     regions.map((region) => (sums.get(region + minute)?.positions ?? 0).toLocaleString('en'))));
   console.log('ok the sums are those of the acknowledged positions');
+}
+
+/** @param {Page} map */
+async function checkSilence(map) {
+  await eventually(async () => {
+    await map.clock.fastForward(SILENCE_MS);
+    assert.equal(await map.innerText('#status'), 'no new records');
+  });
+  console.log('ok the map does not look live without its trucks');
 }
 
 /**
@@ -162,6 +174,7 @@ async function visit(browser) {
   const { node } = await (await fetch(new URL('/land.json', mapLink))).json();
   await checkMap(map, latest.sort((a, b) => a.truck - b.truck));
   await checkSums(map, positions);
+  await checkSilence(map);
   await checkCustomer(customer, positions.filter(({ truck }) => truck === 0), node);
 
   assert.deepEqual(errors, []);

@@ -53,12 +53,16 @@ async function nodeGone(/** @type {any} */ page) {
   await check('a killed node and its partitions are the first that the page says, and all pages still open', async () => {
     expecting(/status of 50\d|WebSocket/);
     await rest('POST', '/v1/topics', { name: 'clicks', partitions: 3, replicas: 1 });
+    const configs = { 'min.insync.replicas': '3' };
+    await rest('POST', '/v1/topics', { name: 'ledger', partitions: 1, replicas: 3, configs });
+    await eventually(() => rest('POST', '/v1/topics/ledger/records', [{ value: 'opened' }]));
     await go(page, '#/');
     process.kill(Number(process.env.NODE_3_PID), 'SIGKILL');
     await finding(page, 'Node 3 is offline').waitFor();
     // the others fail over
     await finding(page, '1 partition has no leader').getByRole('link', { name: 'clicks' }).waitFor();
     assert.deepStrictEqual(await finding(page, 'no leader').getByRole('link').allTextContents(), ['clicks']);
+    await finding(page, 'Writes to ledger have stopped').waitFor();
     await finding(page, 'not reported').waitFor({ state: 'hidden' });
     assert.strictEqual(await page.locator('.health h2').innerText(), 'The cluster is in trouble');
     await page.locator('tbody tr').first().locator('[data-trouble]').waitFor();

@@ -5,7 +5,7 @@
 const assert = require('node:assert');
 const { once } = require('node:events');
 const { createServer } = require('node:http');
-const { outcome, complaints, check, eventually, go, launch, open } = require('./session.cjs');
+const { outcome, complaints, check, rest, eventually, go, launch, open } = require('./session.cjs');
 
 /** @param {any} page */
 async function queue(page) {
@@ -18,6 +18,45 @@ async function queue(page) {
   await check('a job that waits for its retry can be inspected', async () => {
     await page.getByRole('link', { name: 'prints-0, offset 1' }).click();
     await page.locator('.record', { hasText: 'jammed' }).waitFor();
+  });
+}
+
+/** Opens a dialog, waits for its texts, and cancels it. @param {any} page @param {string} button */
+async function asks(page, button, ...texts) {
+  await page.getByRole('button', { name: button, exact: true }).click();
+  for (const text of texts) await page.getByRole('dialog').getByText(text).waitFor();
+  await page.keyboard.press('Escape');
+}
+
+/** @param {any} page */
+async function deleting(page) {
+  await check('what depends on records is named before they are deleted', async () => {
+    await rest('POST', '/v1/groups/archive/offsets', { topic: 'prints', to: 'earliest' });
+    await eventually(async () => assert.strictEqual((await rest('GET', '/v1/overview/groups?topic=prints')).total, 2));
+    const readers = 'It is read by the group archive (2 unread records), the queue printers (1 unread record).';
+    await go(page, '#/topics/prints/settings');
+    await asks(page, 'Delete topic…', readers);
+    await asks(page, 'Delete records…', readers);
+    for (const [setting, loss] of [['retention.ms', '2 records older'], ['retention.bytes', '1 partition above 7 B']]) {
+      await page.getByRole('button', { name: `Change ${setting}`, exact: true }).click();
+      await page.locator('dialog [name=value]').fill('7');
+      await asks(page, 'Save', loss, readers);
+    }
+    assert.deepStrictEqual((await rest('GET', '/v1/topics/prints')).configs, {});
+    await go(page, '#/groups/archive');
+    await asks(page, 'Delete group…', 'It has 2 unread records.');
+  });
+  await check('a topic names its damaged offsets', async () => {
+    // Real damage would stay on the node, which other tests share.
+    const range = { topic: 'prints', partition: 0, firstOffset: 0, lastOffset: 1, state: 'no-good-copy' };
+    await page.route(/\/v1\/scrub$/, async (/** @type {any} */ route) => {
+      const json = await (await route.fetch()).json();
+      json.nodes[0].damage.push(range);
+      await route.fulfill({ json });
+    });
+    await go(page, '#/topics/prints/partitions');
+    await page.locator('.problem', { hasText: 'Damaged: partition 0 on node 1, offsets 0-1.' }).waitFor();
+    await page.unrouteAll({ behavior: 'wait' });
   });
 }
 
@@ -36,7 +75,9 @@ async function example(browser) {
 async function main() {
   const browser = await launch();
   try {
-    await queue(await open(browser, {}));
+    const page = await open(browser, {});
+    await queue(page);
+    await deleting(page);
     await check('the browser reported no errors', () => assert.deepStrictEqual(complaints, []));
     await example(browser);
   } finally {

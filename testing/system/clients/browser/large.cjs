@@ -166,6 +166,8 @@ async function overview(/** @type {any} */ page) {
     await go(page, '#/map');
     await page.getByText('The neighbours of app.0').waitFor();
     await page.locator('.box', { hasText: 'and 191 more' }).waitFor();
+    await page.getByLabel('Find on the map').fill('app.');
+    await page.getByText('There are more. Type more of the name.').waitFor();
     await page.getByLabel('Find on the map').fill('REPORTS');
     await page.locator('.chips a', { hasText: 'reports' }).click();
     await shows(page.locator('.box[aria-current] .name, .box[data-kind=topic] .name'), ['orders', 'reports']);

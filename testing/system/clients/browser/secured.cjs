@@ -57,6 +57,7 @@ async function fewRights(page, admin) {
   await check('a reader sees one topic, and nothing to change it with', async () => {
     await logIn(page, 'reader');
     assert.doesNotMatch(await told(page.locator('.node')), /leads|version/);
+    await page.getByText('Disks, backups and connectors were not checked').waitFor();
     await shot(page, 'cluster-reader');
     await go(page, '#/topics');
     await heading(page, 'Topics');
@@ -81,7 +82,12 @@ async function fewRights(page, admin) {
     await logIn(page, 'reader');
     await shows(page.getByText('written meanwhile'), ['written meanwhile']);
   });
-  await check('logging out leaves no cookie and no data', async () => {
+  await check('a failed log-out says so, and logging out leaves no cookie and no data', async () => {
+    await page.route(/\/v1\/session$/, (/** @type {any} */ route) =>
+      (route.request().method() === 'DELETE' ? route.fulfill({ status: 403, json: {} }) : route.continue()));
+    await page.getByRole('button', { name: 'Log out' }).click();
+    await page.getByText('The log-out has failed.').waitFor();
+    await page.unrouteAll({ behavior: 'wait' });
     await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: 'Log out' }).click()]);
     await page.getByLabel('Password').waitFor();
     assert.deepStrictEqual(await page.context().cookies(), []);

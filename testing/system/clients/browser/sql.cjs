@@ -63,6 +63,11 @@ async function steps() {
       assert.match(text, /Dropped: unreadable\s+1\s[^]*· unreadable · orders-0/i);
     });
   });
+  await check('the bounds of a window are times', async () => {
+    await run(`SELECT item, WINDOWSTART, WINDOWEND, COUNT(*) AS n FROM orders WINDOW TUMBLING (SIZE 1 MINUTE)
+      GROUP BY item EMIT CHANGES;`);
+    await eventually(async () => assert.match(await told(row('stapler').first()), /(\d\d:\d\d:00\.000\s[^]*){2}/));
+  });
   await check('names and values stay text, and the page fits a phone', async () => {
     await page.setViewportSize(PHONE);
     await button('page-views').click();
@@ -71,6 +76,13 @@ async function steps() {
     await row(MARKUP).waitFor();
     assert.deepStrictEqual(await page.locator('.result th').allInnerTexts(), [ODD]);
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'wider than the screen');
+  });
+  await check('before its topic is deleted, a query is named by its id, and live queries are not', async () => {
+    const id = await page.locator('.queries .named button').innerText();
+    await go(page, '#/topics/orders/settings');
+    await button('Delete topic…').click();
+    assert.strictEqual(await told(page.locator('dialog .info')), `It is read by the query ${id}.`);
+    await go(page, '#/sql');
   });
   await check('a mistake is marked, and a query is terminated', async () => {
     await run('SHOW TYPES;\nSELECT item,\n  amont FROM orders;');

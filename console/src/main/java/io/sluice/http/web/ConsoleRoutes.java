@@ -102,6 +102,7 @@ public final class ConsoleRoutes implements HttpApi, Routes {
             "record-row.js",
             "record.js",
             "records.css",
+            "retention.js",
             "rights.js",
             "samples.js",
             "save.js",

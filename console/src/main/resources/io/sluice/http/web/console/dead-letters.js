@@ -59,7 +59,8 @@ function sendBack(group, what, spans, onSent) {
       say(progress, `${counts.sent} sent.`);
     }
     const gone = counts.deleted ? ` ${counts.deleted} no longer exist in their topics.` : '';
-    announce(`Sent ${plural(counts.sent, 'record')} back to ${group}.${gone}`);
+    const before = counts.duplicate ? ` ${counts.duplicate} had been sent before.` : '';
+    announce(`Sent ${plural(counts.sent, 'record')} back to ${group}.${before}${gone}`);
   }, [explanation, progress], h('button', { class: 'main' }, 'Send back')));
 }
 

@@ -17,8 +17,8 @@ const link = (/** @type {string} */ text, /** @type {string} */ href) => ({ text
 /** @param {'bad' | 'warn'} level @param {string} title @param {string} advice @param {Finding['links']} [links] @returns {Finding} */
 const finding = (level, title, advice, links = []) => ({ level, title, advice, links });
 
-/** The first few, and a link to the others. @param {Finding['links']} links @param {string} all */
-const some = (links, all, total = links.length) => [...links.slice(0, NAMED_MAX), ...(total > NAMED_MAX ? [link(`and ${count(total - NAMED_MAX)} more`, all)] : [])];
+/** The first few, and the number of the others. @param {Finding['links']} links @param {string} [all] their page */
+const some = (links, all = '', total = links.length) => [...links.slice(0, NAMED_MAX), ...(total > NAMED_MAX ? [link(`and ${count(total - NAMED_MAX)} more`, all)] : [])];
 
 /** Each member is the answer of a route, and is missing if the user may not see it. The worst come first. @param {Record<string, any>} facts @returns {Finding[]} */
 export function findings(facts) {
@@ -42,7 +42,8 @@ function nodes({ cluster, nodes: all, late }) {
 function partitions({ totals }) {
   if (!totals) return [];
   const { leaderless, leaderlessTopics, underReplicated, troubled } = totals;
-  const topics = (/** @type {number} */ from, to = troubled.length) => troubled.slice(from, to).slice(0, NAMED_MAX).map((/** @type {string} */ name) => link(name, `#/topics/${encodeURIComponent(name)}/partitions`));
+  const topics = (/** @type {number} */ from, to = troubled.length) => some(troubled.slice(from, to)
+    .map((/** @type {string} */ name) => link(name, `#/topics/${encodeURIComponent(name)}/partitions`)));
   return [
     leaderless > 0 && finding('bad', `${plural(leaderless, 'partition')} ${be(leaderless, 'has', 'have')} no leader`, 'Clients can neither write nor read there. Start the nodes that store the replicas; the table below shows which.', topics(0, leaderlessTopics)),
     underReplicated > 0 && finding('warn', `${plural(underReplicated, 'partition')} ${be(underReplicated)} under-replicated`, 'A replica is offline or still copying. If this lasts, check the log, the disk and the network of its node.', topics(leaderlessTopics)),
@@ -55,22 +56,26 @@ function losses({ totals }) {
   const links = totals.possibleLossPartitions.map((/** @type {any} */ { topic, partition }) =>
     link(`${topic}-${partition}`, `#/topics/${encodeURIComponent(topic)}/partitions`));
   return [finding('bad', `${plural(totals.possibleLoss, 'partition')} may have lost records`,
-    'Check what they should contain, then run sluice cluster accept-loss.', links.slice(0, NAMED_MAX))];
+    'Check what they should contain, then run sluice cluster accept-loss.', some(links, '', totals.possibleLoss))];
 }
 
 /** @param {Record<string, any>} facts */
 function notices({ totals }) {
-  return (totals?.notices ?? []).map((/** @type {any} */ { severe, topic, text, advice }) =>
+  return (totals?.notices ?? []).map((/** @type {any} */ { kind, severe, topic, text, advice }) =>
     finding(severe ? 'bad' : 'warn', text[0].toUpperCase() + text.slice(1), advice,
-      [topic ? link(topic, `#/topics/${encodeURIComponent(topic)}`) : link('backups', '#/backups')]));
+      [topic && link(topic, `#/topics/${encodeURIComponent(topic)}`), kind === 'BACKUP' && link('backups', '#/backups')]
+        .filter(Boolean)));
 }
 
 /** @param {Record<string, any>} facts */
 function holdups({ totals }) {
-  return (totals?.holdups ?? []).slice(0, NAMED_MAX).map((/** @type {any} */ { reader, topic, records }) =>
+  const all = totals?.holdups ?? [];
+  const more = all.length > NAMED_MAX && finding('warn',
+    `Retention waits for ${plural(all.length - NAMED_MAX, 'more reader')}`, 'They hold fewer records back.');
+  return all.slice(0, NAMED_MAX).map((/** @type {any} */ { reader, topic, records }) =>
     finding('warn', `Retention waits for ${reader}, which needs ${plural(records, 'expired record')}`,
       'The topic grows meanwhile. Let the reader catch up, remove it, or set retention.ms of the topic.',
-      [link(topic, `#/topics/${encodeURIComponent(topic)}`)]));
+      [link(topic, `#/topics/${encodeURIComponent(topic)}`)])).concat(more);
 }
 
 /** @param {Record<string, any>} facts */
@@ -80,11 +85,11 @@ function damage({ scrub, nodes: all, late }) {
   const ranges = reports.flatMap((each) => each.damage.map((range) => ({ ...range, node: each.node })));
   const ofState = (/** @type {'bad' | 'warn'} */ level, state = '', one = '', many = '', advice = '') => {
     const found = ranges.filter((range) => range.state === state);
-    const links = found.filter(({ topic }) => topic).slice(0, NAMED_MAX).map((range) => link(
+    const links = found.filter(({ topic }) => topic).map((range) => link(
       `${range.topic}-${range.partition} on node ${range.node}, offsets ${range.firstOffset}-${range.lastOffset}`,
       `#/topics/${encodeURIComponent(range.topic)}/partitions`));
     return found.length > 0
-      && finding(level, `${plural(found.length, 'damaged range')} ${be(found.length, one, many)}`, advice, links);
+      && finding(level, `${plural(found.length, 'damaged range')} ${be(found.length, one, many)}`, advice, some(links));
   };
   // An offline or silent node has a finding already.
   const unknown = all.filter((/** @type {any} */ { node, live }) =>

@@ -4,7 +4,7 @@ import { call, get, groupPath, topicPath } from './api.js';
 import { announce, dialog, field, h, say, Table } from './dom.js';
 import { confirmed, formOf, problemLine } from './forms.js';
 import { count, plural } from './format.js';
-import { between } from './lag.js';
+import { between, lagOf } from './lag.js';
 import { samples } from './samples.js';
 
 /** @typedef {{ topic: string, partition: number, offset: number, before: number | null }} Move */
@@ -14,8 +14,16 @@ const PLACES = [
 ];
 
 export function deleteGroup(/** @type {string} */ name) {
+  const entry = samples.group(name).value ?? {};
+  const [lost, setting, unread] = entry.type === 'share'
+    ? [' and all that it knows of its jobs. If its workers start again, they begin where the queue\'s setting ',
+      'share.auto.offset.reset', 'waiting job']
+    : [' and its committed offsets. If its consumers start again, they begin where their setting ',
+      'auto.offset.reset', 'unread record'];
+  const { records } = lagOf(entry);
   confirmed(`Delete ${name}?`, name, 'Delete group', [
-    h('p', null, 'This deletes the group ', h('strong', null, name), ' and its committed offsets. If its consumers start again, they begin where their setting ', h('code', null, 'auto.offset.reset'), ' says.'),
+    h('p', null, 'This deletes the group ', h('strong', null, name), lost, h('code', null, setting), ' says.'),
+    records > 0 && h('p', { class: 'info' }, `It has ${plural(records, unread)}.`),
   ], async (go) => {
     await call('DELETE', groupPath(name));
     announce(`${name} was deleted.`);

@@ -137,16 +137,21 @@ class MapPage {
   /** @param {any} engines */
   #showFound({ connectors, queries }) {
     const search = this.#search;
-    const matching = (/** @type {string[]} */ names) => names.filter((name) => name.toLowerCase().includes(search.toLowerCase())).slice(0, FOUND_MAX);
-    const found = Object.entries(search ? {
-      topic: this.#topics({ search, limit: FOUND_MAX }).map(({ name }) => name),
-      group: this.#groups({ search, limit: FOUND_MAX }).map(({ group }) => group),
+    const matching = (/** @type {string[]} */ names) =>
+      names.filter((name) => name.toLowerCase().includes(search.toLowerCase()));
+    const matches = Object.entries(search ? {
+      topic: this.#topics({ search, limit: FOUND_MAX + 1 }).map(({ name }) => name),
+      group: this.#groups({ search, limit: FOUND_MAX + 1 }).map(({ group }) => group),
       connector: matching(connectors.map((/** @type {any} */ { name }) => name)),
       query: matching(queries.map((/** @type {any} */ { id }) => id)),
-    } : {}).flatMap(([kind, names]) => names.map((name) => ({ kind, name })));
+    } : {});
+    const found = matches.flatMap(([kind, names]) => names.slice(0, FOUND_MAX).map((name) => ({ kind, name })));
+    const notes = [!found.length && `Nothing matches "${search}".`,
+      matches.some(([, names]) => names.length > FOUND_MAX) && 'There are more. Type more of the name.'];
     this.#found.hidden = !search;
     if (this.#isLoading) return;
-    renew(this.#found, found.length ? found : [{ search }], ({ kind, name }) => (kind ? h('a', { href: mapPage(kind, name) }, h('small', null, kind), name) : h('span', { class: 'note' }, `Nothing matches "${search}".`)));
+    renew(this.#found, [...found, ...notes.filter(Boolean).map((name) => ({ name }))], ({ kind, name }) => (kind
+      ? h('a', { href: mapPage(kind, name) }, h('small', null, kind), name) : h('span', { class: 'note' }, name)));
   }
 
   close() {}

@@ -3,14 +3,16 @@
 import { call, get } from './api.js';
 import { dependents } from './dependents.js';
 import { announce, dialog, field, h, say, Table } from './dom.js';
-import { plural } from './format.js';
 import { formOf, problemLine } from './forms.js';
 import { readable, unitHint, written } from './readable.js';
+import { deletions } from './retention.js';
 import { may } from './rights.js';
+import { samples } from './samples.js';
 
 /** @typedef {{ name: string, value: string | null, source: string, meaning: string, effect: string }} Setting */
 
-const DEFAULT_RETENTION_MS = 7 * 24 * 3_600_000;
+/** A topic whose figures have not arrived may have anything to lose. */
+const UNKNOWN = { records: null, partitions: [{}] };
 const OWN = ['topic', 'group'];
 const SOURCES = {
   topic: 'this topic', group: 'this queue', default: 'default', static_broker: 'broker configuration', dynamic_broker: 'broker (changed while running)', dynamic_default_broker: 'all brokers (changed while running)',
@@ -87,23 +89,23 @@ export function settings(kind, path, firstOf) {
     return box;
   }
 
-  /** Asks first if a new retention would delete records. @param {string} key @param {string | null} value */
+  /** Asks first if the change would delete records. @param {string} key @param {string | null} value */
   async function set(key, value) {
-    const records = kind === 'topic' && key === 'retention.ms' ? await olderThan(value) : 0;
-    if (!records) return store(key, value);
-    const consequence = `${plural(records, 'record')} are older than that, and will be deleted. This can't be undone.`;
-    dialog('Delete old records?', formOf(() => store(key, value),
-      [h('p', null, consequence), dependents(decodeURIComponent(path.split('/').at(-1)))],
-      h('button', { class: 'danger' }, 'Change the retention')));
+    if (kind !== 'topic') return store(key, value);
+    const topic = decodeURIComponent(path.split('/').at(-1));
+    const before = Object.fromEntries(known.map((entry) => [entry.name, entry.value]));
+    const lost = await deletions(before, key, value, samples.topic(topic).value ?? UNKNOWN, olderThan);
+    if (!lost.length) return store(key, value);
+    dialog('Delete records?', formOf(() => store(key, value),
+      [h('p', null, `${lost.join(' ')} This can't be undone.`), dependents(topic)],
+      h('button', { class: 'danger' }, `Change ${key}`)));
   }
 
-  /** The count needs the right to delete records, and a topic that is not only compacted. @param {string | null} ms */
+  /** The count needs the right to delete records, and a topic that is not only compacted. @param {number} ms */
   async function olderThan(ms) {
-    const age = Number(ms ?? DEFAULT_RETENTION_MS);
-    if (!(age >= 0)) return 0;
-    const before = { timestamp: Math.max(0, Date.now() - age) };
-    const { partitions = [] } = await call('POST', `${path}/purge?validate=true`, { before }).catch(() => ({}));
-    return partitions.reduce((/** @type {number} */ sum, /** @type {any} */ { deleted }) => sum + deleted, 0);
+    const before = { timestamp: Math.max(0, Date.now() - ms) };
+    const { partitions } = await call('POST', `${path}/purge?validate=true`, { before }).catch(() => ({}));
+    return partitions?.reduce((/** @type {number} */ sum, /** @type {any} */ { deleted }) => sum + deleted, 0) ?? null;
   }
 
   async function store(/** @type {string} */ key, /** @type {string | null} */ value) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /** The persistent queries, with their buttons. */
 import { get } from './api.js';
+import { dependents } from './dependents.js';
 import { announce, dialog, h, link, mark, renew, say, Table } from './dom.js';
 import { bytes, count, rate, time } from './format.js';
 import { confirmed, problemLine } from './forms.js';
@@ -73,7 +74,8 @@ async function toggle(event) {
 /** @param {Query} query */
 function terminate({ id, sinkTopic }) {
   const lost = h('p', null, `The query stops for good, and its state is deleted. The topic ${sinkTopic} stays.`);
-  confirmed(`Terminate ${id}`, id, 'Terminate', [lost], () => execute({ sql: `TERMINATE ${quoted(id)}` }));
+  confirmed(`Terminate ${id}`, id, 'Terminate', [lost, dependents(sinkTopic)],
+    () => execute({ sql: `TERMINATE ${quoted(id)}` }));
 }
 
 /** @param {Query} query */

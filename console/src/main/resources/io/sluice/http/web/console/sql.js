@@ -44,7 +44,9 @@ class SqlPage {
   #examples = h('div', { class: 'examples', role: 'group', 'aria-label': 'Examples' });
   #sourceList = h('div', { class: 'sources' });
   #topicList = h('div', { class: 'topics' });
-  #topics = h('section', { hidden: true }, h('h2', null, 'Topics without a stream'), this.#topicList);
+  #moreTopics = h('p', { class: 'note' }, 'For others, choose "Query with SQL" on the page of a topic.');
+  #topics = h('section', { hidden: true }, h('h2', null, 'Topics without a stream'),
+    this.#topicList, this.#moreTopics);
   #introduction = h('p', { class: 'note', hidden: true }, 'None yet. A stream gives the records of a topic columns, so that SQL can filter, join and count them as they arrive.');
   #queryTable = queryTable();
   #queries = h('section', { class: 'queries', hidden: true }, h('h2', null, 'Persistent queries'), this.#queryTable.element);
@@ -87,8 +89,10 @@ class SqlPage {
     this.#writeWanted();
     this.#showSources();
     const taken = new Set(this.#sources.map((source) => source.topic));
-    const free = (samples.topics({ offsets: 'here', limit: 50 }).value?.topics ?? []).filter((topic) => !taken.has(topic.name) && may('READ', topic));
+    const { topics = [], next } = samples.topics({ offsets: 'here', limit: 50 }).value ?? {};
+    const free = topics.filter((topic) => !taken.has(topic.name) && may('READ', topic));
     this.#topics.hidden = !free.length;
+    this.#moreTopics.hidden = free.length <= TOPICS_MAX && next == null;
     renew(this.#topicList, free.slice(0, TOPICS_MAX).map((topic) => topic.name), (name) => h('button', {
       type: 'button', class: 'link', title: 'Write its CREATE STREAM', onclick: () => {
         this.#wanted = name;

@@ -11,6 +11,9 @@ import { samples } from './samples.js';
 /** For the line about a request that has failed. @type {Record<string, string>} */
 const SUBJECTS = { totals: 'Partitions', scrub: 'Logs', late: 'Groups', transactions: 'Transactions', connectors: 'Connectors', queries: 'SQL queries', history: 'Disks', nodeDetails: 'Disks' };
 
+const EVERYTHING = 'Nodes, partitions, disks, backups, groups, transactions, connectors and queries';
+const OWN_ONLY = 'Disks, backups and connectors were not checked: that needs the right DESCRIBE on the cluster';
+
 export function verdict() {
   const title = h('h2', { role: 'status' }, 'Checking…');
   const checked = h('p');
@@ -39,7 +42,7 @@ export function verdict() {
       mark(element, 'data-level', level);
       say(title, { bad: 'The cluster is in trouble', warn: 'The cluster needs attention', good: isRestricted() ? 'All that you may see is healthy' : 'The cluster is healthy', unknown: 'Checking…' }[level]);
       say(checked, found.length ? plural(found.length, 'finding')
-        : `Nodes, partitions, disks, backups, groups, transactions, connectors and queries${lastCheck(facts.scrub)}`);
+        : may('DESCRIBE', samples.session) ? EVERYTHING + lastCheck(facts.scrub) : OWN_ONLY);
       list.hidden = !found.length;
       renew(list, found, item);
       renew(notes, redundancy(samples.cluster, samples.nodes), (note) => h('p', null, note));
@@ -49,5 +52,5 @@ export function verdict() {
 
 /** @param {import('./findings.js').Finding} finding */
 function item({ level, title, advice, links }) {
-  return h('li', { 'data-level': level }, h('strong', null, title), h('p', null, advice), links.length > 0 && h('p', { class: 'links' }, links.map(({ text, href }) => h('a', { href }, text))));
+  return h('li', { 'data-level': level }, h('strong', null, title), h('p', null, advice), links.length > 0 && h('p', { class: 'links' }, links.map(({ text, href }) => h(href ? 'a' : 'span', href ? { href } : null, text))));
 }

@@ -63,7 +63,7 @@ class BrowserSqlIT {
                 .tryRun("");
 
         // Then
-        assertThat(result.lines()).as("%s", result).hasSize(7).allMatch(line -> line.startsWith("ok "));
+        assertThat(result.lines()).as("%s", result).hasSize(9).allMatch(line -> line.startsWith("ok "));
     }
 
     @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("browser")
 class FleetExampleIT {
     private static final int TRUCKS = 200;
-    private static final int CHECKS = 6;
+    private static final int CHECKS = 7;
 
     @Test
     void thePagesAgreeWithWhatWasAcknowledged(@TempDir Path folder) throws Exception {
