@@ -89,6 +89,7 @@ class EndingsIT {
 
     @ParameterizedTest
     @MethodSource("cases")
+    @SuppressWarnings("try") // Closing the client is one of the endings.
     void aStreamWithWaitingElementsEnds(Kind kind, Ending ending) throws Exception {
         FakeServer.Script script = kind.script();
         CompletableFuture<FakeServer.Connection> node = new CompletableFuture<>();

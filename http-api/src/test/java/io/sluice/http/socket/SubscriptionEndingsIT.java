@@ -83,6 +83,7 @@ class SubscriptionEndingsIT {
 
     @ParameterizedTest
     @EnumSource
+    @SuppressWarnings("try") // Closing the socket is one of the endings.
     void aStreamOfEventsWhoseReaderHasStalledEnds(Ending ending) throws Exception {
         // Given more than the buffers of a socket hold
         String topic = "events-" + ending;
