@@ -63,7 +63,7 @@ final class RefusedResponses {
 
     /** A missing topic refuses a write. For any other request, 404 is the answer to a lookup. */
     private static boolean isRoutine(HttpRequest request, ProblemKind kind) {
-        return kind == ProblemKind.UNKNOWN_TOPIC || kind == ProblemKind.UNKNOWN_PARTITION
+        return (kind == ProblemKind.UNKNOWN_TOPIC || kind == ProblemKind.UNKNOWN_PARTITION)
                 ? !request.method().equals(HttpMethods.POST)
                 : kind.isRoutine() || kind.status() == 404;
     }
