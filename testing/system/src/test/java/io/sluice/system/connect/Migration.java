@@ -131,6 +131,8 @@ final class Migration implements AutoCloseable {
                 .contains("verified orders: 2,001 records")
                 .filteredOn(line -> line.endsWith("exactly"))
                 .hasSize(3);
+        assertThat(old.admin().listGroups().all().get())
+                .noneMatch(group -> group.groupId().startsWith("__mirror-"));
         assertEverythingHasMoved();
         guide.assertAllWereUsed();
     }
