@@ -198,6 +198,7 @@ async function managing() {
     await button('Save').click();
     await page.locator('.facts', { hasText: 'FULL' }).waitFor();
     await button('Delete…').click();
+    await page.getByText('The topic orders has 2 records that may need this subject.').waitFor();
     await control('confirmation').fill('orders-value');
     await button('Delete').click();
     await shows('main option', ['Version 2 (deleted)', 'Version 1 (latest)']);

@@ -200,6 +200,7 @@ class SchemasCommandIT {
         assertThat(out("", "schemas list --deleted")).isEqualTo("SUBJECT\ngone-value\n");
         assertThat(out("", "schemas show --raw --id " + id)).isEqualTo("\"boolean\"\n");
 
+        assertThat(run("", "schemas delete gone-value --permanent").err()).contains("any in the topic gone;");
         assertThat(out("", "schemas delete gone-value --permanent --yes"))
                 .isEqualTo("deleted version 1 of gone-value permanently\n");
         assertThat(run("", "schemas show --id " + id).exitCode()).isEqualTo(1);

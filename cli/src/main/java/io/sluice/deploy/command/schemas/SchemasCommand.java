@@ -76,7 +76,8 @@ public final class SchemasCommand {
         List<Integer> all = registry.requireVersions(subject, version, permanent);
         List<Integer> versions = version == null ? all : List.of(version);
         String what = RemoteRegistry.inWords(versions) + " of " + subject + (permanent ? " permanently" : "");
-        confirmation.ask("delete " + what + (permanent ? ", which can make records unreadable" : ""));
+        confirmation.ask(
+                "delete " + what + (permanent ? ", which can make records unreadable" + inTopic(subject) : ""));
         // The soft delete must come first, and answers 404 if it has happened already.
         registry.ifFound("DELETE", path);
         if (permanent) {
@@ -84,6 +85,12 @@ public final class SchemasCommand {
         }
         output.say("deleted " + what);
         output.printedJson(ordered("subject", subject, "versions", versions, "permanent", permanent));
+    }
+
+    /** Serializers name a subject after its topic. */
+    private static String inTopic(String subject) {
+        String topic = subject.replaceFirst("-(key|value)$", "");
+        return topic.equals(subject) ? "" : ", such as any in the topic " + topic;
     }
 
     @Command(

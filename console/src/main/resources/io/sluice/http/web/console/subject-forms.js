@@ -3,9 +3,10 @@
 import { call, get } from './api.js';
 import { announce, choice, dialog, field, h, say } from './dom.js';
 import { confirmed, formOf } from './forms.js';
+import { plural } from './format.js';
 import { isShown } from './navigation.js';
 import { samples } from './samples.js';
-import { ifFound, registryPath, subjectPage } from './schema-api.js';
+import { ifFound, registryPath, subjectPage, topicOf } from './schema-api.js';
 
 /** @type {Record<string, string>} */
 const LEVELS = {
@@ -48,9 +49,12 @@ function levelDialog(subject, path, config) {
 export function deleteVersions({ version: { subject, version }, all, live }) {
   const scope = choice('scope', { version: `version ${version}`, subject: 'the subject with all its versions' });
   const permanent = h('input', { type: 'checkbox' });
+  const name = topicOf(subject);
+  const records = name ? samples.topic(name).value?.records : 0;
   confirmed(`Delete from ${subject}?`, subject, 'Delete', [
     field('Delete', scope, 'A deleted version is hidden from clients, but its records can still be decoded.'),
     h('label', { class: 'check wrapped' }, permanent, 'Permanently: nobody can decode its records any more, unless another subject has the same schema'),
+    records > 0 && h('p', { class: 'info' }, `The topic ${name} has ${plural(records, 'record')} that may need this subject.`),
   ], async (go) => {
     const isWhole = scope.value === 'subject';
     const path = registryPath('subjects', subject, isWhole ? '' : `/versions/${version}`);
