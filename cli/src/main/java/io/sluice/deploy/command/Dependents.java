@@ -4,6 +4,7 @@ package io.sluice.deploy.command;
 import io.sluice.actors.group.GroupSettings;
 import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.security.UserText;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,8 +15,9 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.AuthorizationException;
 
-/** Finds what would miss the records of a topic, before a command deletes them. */
+/** Finds what would miss the records of a topic or the offsets of a group, before a command deletes them. */
 final class Dependents {
     /** The group of a live query outlasts it for a while, and a live query stores nothing. */
     private static final String LIVE_QUERIES = EngineResources.QUERY_PREFIX + "live-";
@@ -49,6 +51,43 @@ final class Dependents {
         names.forEach((topic, readers) ->
                 clauses.put(topic, ", which is read by " + ClusterStatus.some(List.copyOf(readers))));
         return clauses;
+    }
+
+    /** Names a queue with unfinished jobs, or the group of a sink or a mirror. Empty for any other group. */
+    static Optional<String> ofGroup(Connection connection, Admin admin, String id) throws Exception {
+        try {
+            AnyGroup group = AnyGroup.find(connection, admin, id);
+            Collection<AnyGroup.Progress> partitions = group.progress().values();
+            Optional<String> loss = group.share() ? unfinished(partitions) : purpose(id);
+            return partitions.isEmpty()
+                    ? Optional.empty()
+                    : loss.map(clause -> name(id, group.share()) + ", " + clause);
+        } catch (AuthorizationException refused) {
+            // Whoever may not describe a group may not delete it either.
+            return Optional.empty();
+        } catch (ApiException unknown) {
+            return Optional.of(name(id, false) + ", which could not be checked");
+        }
+    }
+
+    private static Optional<String> unfinished(Collection<AnyGroup.Progress> partitions) {
+        if (partitions.stream().anyMatch(progress -> progress.lag().isEmpty())) {
+            return Optional.of("whose jobs could not be counted");
+        }
+        long jobs = partitions.stream()
+                .mapToLong(progress -> progress.lag().orElseThrow())
+                .sum();
+        return jobs > 0 ? Optional.of("which has " + TopicsCommand.plural(jobs, "unfinished job")) : Optional.empty();
+    }
+
+    private static Optional<String> purpose(String group) {
+        if (group.startsWith(EngineResources.SINK_PREFIX)) {
+            String sink = group.substring(EngineResources.SINK_PREFIX.length());
+            return Optional.of("which has the position of the sink " + UserText.quoted(sink));
+        }
+        return group.startsWith(GroupSettings.MIRROR_GROUPS)
+                ? Optional.of("which keeps the records that a mirror has not copied yet")
+                : Optional.empty();
     }
 
     private static String name(String group, boolean share) {

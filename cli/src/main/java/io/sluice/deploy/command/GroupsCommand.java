@@ -4,6 +4,7 @@ package io.sluice.deploy.command;
 import static io.sluice.deploy.command.TopicsCommand.ordered;
 import static io.sluice.deploy.command.TopicsCommand.plural;
 
+import io.sluice.cluster.security.EngineResources;
 import io.sluice.log.OffsetJumps;
 import java.time.InstantSource;
 import java.time.ZoneId;
@@ -19,7 +20,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
@@ -202,14 +203,24 @@ final class GroupsCommand {
         }
     }
 
-    @Command(description = "Delete groups and their offsets. The groups must have no active members.")
+    @Command(
+            description =
+                    "Delete groups without members, and their offsets. Asks first if jobs, a sink or a mirror depend on one.")
     int delete(
             @Mixin Connection connection,
             @Mixin Output output,
+            @Mixin Confirmation confirmation,
             @Parameters(paramLabel = "GROUP", arity = "1..*") List<String> groups)
             throws Exception {
         List<String> deleted = new ArrayList<>();
         try (Admin admin = connection.admin()) {
+            List<String> needed = new ArrayList<>();
+            for (String group : groups) {
+                Dependents.ofGroup(connection, admin, group).ifPresent(needed::add);
+            }
+            if (!needed.isEmpty()) {
+                confirmation.ask("delete " + String.join("; and ", needed));
+            }
             var results = admin.deleteConsumerGroups(groups).deletedGroups();
             for (String group : groups) {
                 try {
@@ -220,8 +231,8 @@ final class GroupsCommand {
                     output.warn(missing(group, missing).getMessage());
                 } catch (GroupNotEmptyException busy) {
                     output.warn(busy(group, busy).getMessage());
-                } catch (AuthorizationException refused) {
-                    output.warn(group + ": " + Failures.line(refused));
+                } catch (GroupAuthorizationException denied) {
+                    output.warn(refused(group, "DELETE").getMessage());
                 }
             }
         }
@@ -274,6 +285,8 @@ final class GroupsCommand {
             group.reset(offsets);
         } catch (UnknownMemberIdException | GroupNotEmptyException busy) {
             throw busy(group.id(), busy);
+        } catch (GroupAuthorizationException denied) {
+            throw refused(group.id(), "READ");
         }
     }
 
@@ -302,6 +315,24 @@ final class GroupsCommand {
     private static CommandFailure missing(String group, Exception cause) {
         return CommandFailure.failed(
                 "group " + group + " does not exist (sluice groups list shows those that do)", cause);
+    }
+
+    /** Kafka's protocol gives no reason for a refusal, so the name of the group has to tell it. */
+    private static CommandFailure refused(String group, String operation) {
+        String owned = "group " + group + " can't be deleted or reset";
+        if (group.startsWith(EngineResources.QUERY_PREFIX)) {
+            return CommandFailure.failed(
+                    owned + ": its SQL query would count rows twice or skip some; end the query with TERMINATE");
+        } else if (EngineResources.ALL.stream()
+                .anyMatch(engine -> engine.group().equals(group))) {
+            return CommandFailure.failed(owned + ": Sluice's own workers use it, and it needs no cleaning up");
+        } else if (group.startsWith(EngineResources.SINK_PREFIX)) {
+            String sink = group.substring(EngineResources.SINK_PREFIX.length());
+            return CommandFailure.failed(owned + " while the sink " + sink
+                    + " exists, which would repeat or skip records: use sluice connect offsets or sluice connect delete"
+                    + " (without such a sink, the user needs " + operation + " on the group)");
+        }
+        return CommandFailure.denied(operation, "group " + group);
     }
 
     private static CommandFailure busy(String group, Exception cause) {

@@ -46,6 +46,8 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands against a broker: what people and scripts get to see. Each test has a topic of its own. */
 @SluiceTest
@@ -389,7 +391,22 @@ class CommandsIT {
 
         assertThat(sluice("groups", "lag", topic)).containsPattern(topic + " +0 +0 +3 +3\n");
         assertThat(sluice("groups", "describe", topic)).contains("(Empty, 0 members");
+        run(2, withBootstrap("groups", "delete", topic));
+        assertThat(err.toString()).contains("the queue \"" + topic + "\", which has 3 unfinished jobs; add --yes");
+        sluice("groups", "reset", topic, "--to", "latest");
         assertThat(sluice("groups", "delete", topic)).isEqualTo("deleted " + topic + "\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"connect-outside, the position of the sink \"outside\"", "__mirror-east-1, a mirror has not copied"})
+    void theGroupOfASinkOrMirrorIsDeletedOnlyIfConfirmed(String group, String reason) throws IOException {
+        lines("a");
+        sluice("groups", "reset", group, "--topic", topic, "--to", "earliest");
+
+        run(2, withBootstrap("groups", "delete", group));
+
+        assertThat(err.toString()).contains(reason, "add --yes");
+        assertThat(sluice("groups", "delete", group, "--yes")).isEqualTo("deleted " + group + "\n");
     }
 
     @Test

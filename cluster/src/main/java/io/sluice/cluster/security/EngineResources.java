@@ -33,6 +33,9 @@ public record EngineResources(
     /** Once {@link #SQL} is claimed, each name that begins like this belongs to a {@link Job.Query}. */
     public static final String QUERY_PREFIX = GroupSettings.PERMANENT_GROUPS;
 
+    /** Kafka Connect names the group of a sink like this, followed by the name of the sink. */
+    public static final String SINK_PREFIX = "connect-";
+
     /** Kafka Connect derives the id with which its leader writes from the name of the group. */
     public static final EngineResources CONNECT = new EngineResources(
             "connect",

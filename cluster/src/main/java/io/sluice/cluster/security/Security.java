@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +40,7 @@ public final class Security implements AutoCloseable {
     private final DeadLetterSources deadLetters;
     private final CredentialChecks checks;
     private final DerivedLogins derivedLogins;
+    private volatile Predicate<String> sinks = name -> false;
     private ClusterSecret localSecret;
 
     /** @param tls the certificates of a listener that uses TLS */
@@ -95,6 +97,11 @@ public final class Security implements AutoCloseable {
         return derivedLogins;
     }
 
+    /** Closes the group {@code connect-NAME} to all other clients while NAME is a sink. The test must not block. */
+    public void reserveGroupsOf(Predicate<String> sinks) {
+        this.sinks = sinks;
+    }
+
     /**
      * The rights of a session. The result caches its decisions, so keep it as long as the session. A query counts as
      * coming from where its user was, or it would get around ACLs for hosts.
@@ -103,7 +110,8 @@ public final class Security implements AutoCloseable {
         Session judged = session.identity().job().orElse(null) instanceof Job.Query query
                 ? new Session(session.identity(), query.address(), session.listener())
                 : session;
-        return new Access(judged, authorizer, new EngineRights(session.identity(), metadata), deadLetters, audit);
+        var engines = new EngineRights(session.identity(), metadata, name -> sinks.test(name));
+        return new Access(judged, authorizer, engines, deadLetters, audit);
     }
 
     /** Begins a SASL authentication. Empty if the peer's listener does not offer the mechanism. */

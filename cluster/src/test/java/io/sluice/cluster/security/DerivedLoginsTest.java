@@ -91,6 +91,10 @@ class DerivedLoginsTest {
             connector | TRANSACTIONAL_ID | sluice-connect-a-              | ''
             ann       | TOPIC            | __connect_offsets              | ''
             ann       | GROUP            | connect-a                      | ''
+            wildcard  | GROUP            | connect-a                      | DESCRIBE
+            wildcard  | GROUP            | connect-outside                | READ DELETE DESCRIBE
+            root      | GROUP            | connect-a                      | DESCRIBE
+            root      | TOPIC            | connect-a                      | READ WRITE DELETE DESCRIBE
             wildcard  | TOPIC            | __connect_configs              | ''
             wildcard  | GROUP            | sluice-connect                 | DESCRIBE
             wildcard  | TRANSACTIONAL_ID | connect-cluster-sluice-connect | DESCRIBE
@@ -99,6 +103,7 @@ class DerivedLoginsTest {
             """)
     void eachClientHasItsOwnRights(String who, ResourceType type, String name, String expected) {
         createTopics(true);
+        node.security.reserveGroupsOf("a"::equals);
         allowAll(Principal.user("wildcard"));
         allowAll(CONNECT.principal());
         node.replay(new MetadataRecord.AclAdded(Acl.allow(ANN, Operation.READ, Resource.topic("orders"))));

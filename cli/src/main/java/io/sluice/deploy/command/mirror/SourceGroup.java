@@ -48,6 +48,6 @@ record SourceGroup(String name) {
     }
 
     String reminder() {
-        return "The source keeps records for this mirror until you run there: sluice groups delete " + name;
+        return "The source keeps records for this mirror until you run there: sluice groups delete " + name + " --yes";
     }
 }

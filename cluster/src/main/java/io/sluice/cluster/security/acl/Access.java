@@ -145,11 +145,15 @@ public final class Access {
     /** The sentence for a client that lacks a right. */
     public String denial(Operation operation, Resource resource) {
         EngineResources owner = engines.owner(resource);
+        String sink = engines.sink(resource);
         if (owner != null) {
             return "The " + resource + " belongs to " + owner.principal() + ", and no ACL opens it to others.";
         } else if (engines.isOfQuery(resource)) {
             return "The " + resource.type().label() + " " + UserText.quoted(resource.name())
                     + " belongs to a SQL query, and no ACL opens it to others.";
+        } else if (sink != null && (operation == Operation.READ || operation == Operation.DELETE)) {
+            return "The group " + UserText.quoted(resource.name()) + " belongs to the sink " + UserText.quoted(sink)
+                    + ", which would repeat or skip records. Change the offsets of that connector, or delete it.";
         } else if (operation == Operation.READ && hasHiddenSource(resource)) {
             return "The " + resource + " has dead letters, so " + session.principal()
                     + " needs the right READ on every topic that they came from.";

@@ -11,6 +11,7 @@ import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.security.Identity;
 import io.sluice.cluster.security.Job;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -20,7 +21,8 @@ import java.util.function.Supplier;
  * <p>These are the requests of Kafka Connect 4.3. The worker's own clients read and write its three topics, join its
  * group, and write settings in transactions. All other clients have the connector's login. For a source, they write
  * records and offsets with the id {@code GROUP-CONNECTOR-TASK}, fence these ids, and read the offsets. A sink's consumer
- * is in the group {@code connect-CONNECTOR}, which a reset deletes. Topics for records need the user's ACLs.
+ * is in the group {@code connect-CONNECTOR}, which a reset deletes. While the sink exists, nobody else may change
+ * that group. Topics for records need the user's ACLs.
  *
  * <p>The SQL process reads and writes its catalog. All that Kafka Streams creates for a query has the query's prefix. These
  * topics hold data of the sources, so the process itself may only remove them.
@@ -31,8 +33,16 @@ public final class EngineRights {
 
     private final Identity identity;
     private final Supplier<? extends MetadataImage> metadata;
+    private final Predicate<String> isSink;
 
+    /** The rights on a node that knows no sinks. */
     public EngineRights(Identity identity, Supplier<? extends MetadataImage> metadata) {
+        this(identity, metadata, name -> false);
+    }
+
+    /** @param isSink whether the cluster has a sink of this name that reads in the group named after it */
+    public EngineRights(Identity identity, Supplier<? extends MetadataImage> metadata, Predicate<String> isSink) {
+        this.isSink = isSink;
         this.identity = identity;
         this.metadata = metadata;
     }
@@ -51,6 +61,15 @@ public final class EngineRights {
     /** Whether a resource belongs to some query. Neither an ACL nor a right on the cluster opens it. */
     boolean isOfQuery(Resource resource) {
         return EngineResources.isOfQuery(resource, metadata.get());
+    }
+
+    /** The sink whose position is in this group, or null. */
+    String sink(Resource resource) {
+        if (resource.type() != ResourceType.GROUP || !resource.name().startsWith(EngineResources.SINK_PREFIX)) {
+            return null;
+        }
+        String name = resource.name().substring(EngineResources.SINK_PREFIX.length());
+        return isSink.test(name) ? name : null;
     }
 
     /** Whether the names of queries are reserved. Rights change when this does. */
@@ -86,6 +105,10 @@ public final class EngineRights {
             return owner != null && owner.principal().equals(identity.principal()) ? USE : 0;
         }
         int operations = owner == null ? granted : granted & leftToOthers(resource, unrestricted);
+        if (sink(resource) != null) {
+            // A reset is a commit, which needs READ.
+            operations &= ~(READ.bit() | Operation.DELETE.bit());
+        }
         return job instanceof Job.Connector connector
                 ? operations | ofConnector(connector.name(), resource, owner != null)
                 : operations;
@@ -111,7 +134,7 @@ public final class EngineRights {
         String name = resource.name();
         return switch (resource.type()) {
             case TOPIC -> reserved && name.equals(EngineResources.CONNECT_OFFSETS.topic()) ? USE : 0;
-            case GROUP -> ("connect-" + connector).equals(name) ? USE | Operation.DELETE.bit() : 0;
+            case GROUP -> (EngineResources.SINK_PREFIX + connector).equals(name) ? USE | Operation.DELETE.bit() : 0;
             case TRANSACTIONAL_ID -> isTask(name, EngineResources.CONNECT.group() + "-" + connector + "-") ? USE : 0;
             default -> 0;
         };

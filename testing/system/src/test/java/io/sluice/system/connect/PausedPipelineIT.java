@@ -106,6 +106,14 @@ class PausedPipelineIT {
         order();
         awaitQueue();
         awaitMirror();
+        assertThat(node.send("DELETE", "/v1/groups/connect-archive", null).body())
+                .contains("belongs to the sink");
+        for (String change : List.of("delete connect-archive --yes", "reset connect-archive --to latest")) {
+            var command = ConnectNode.command(("groups " + change).split(" ", -1));
+            assertThat(LoadedCli.tryRun(command.with("--bootstrap", node.bootstrap()))
+                            .toString())
+                    .contains("can't be deleted or reset while the sink archive exists");
+        }
 
         passAWeek("checked");
 
@@ -149,9 +157,10 @@ class PausedPipelineIT {
                 .as("the copy has a retention of its own")
                 .isFalse();
 
-        assertThat(mirror("delete", "--yes")).anyMatch(line -> line.endsWith("sluice groups delete " + group));
+        assertThat(mirror("delete", "--yes"))
+                .anyMatch(line -> line.endsWith("sluice groups delete " + group + " --yes"));
 
-        LoadedCli.run(ConnectNode.command("groups", "delete", group, "--bootstrap", node.bootstrap()));
+        LoadedCli.run(ConnectNode.command("groups", "delete", group, "--yes", "--bootstrap", node.bootstrap()));
     }
 
     @Test

@@ -97,13 +97,7 @@ final class ConnectorList {
     /** Only a sink must name its topics, which tells the direction while no worker does. */
     private static String direction(StoredConnector connector, JsonNode status) {
         String type = status.path("type").asText("unknown");
-        return type.equals("unknown") && readsTopics(connector) ? "sink" : type;
-    }
-
-    static boolean readsTopics(StoredConnector connector) {
-        return !connector.config().containsKey("source.cluster.alias")
-                && (connector.config().containsKey("topics")
-                        || connector.config().containsKey("topics.regex"));
+        return type.equals("unknown") && connector.readsTopics() ? "sink" : type;
     }
 
     private static String state(StoredConnector connector, JsonNode own) {

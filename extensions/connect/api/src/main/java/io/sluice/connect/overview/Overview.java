@@ -106,7 +106,7 @@ public final class Overview {
     }
 
     private Map<String, Object> topics(Caller caller, StoredConnector connector, JsonNode active) {
-        boolean isSink = ConnectorList.readsTopics(connector);
+        boolean isSink = connector.readsTopics();
         List<String> named = isSink ? SinkLag.topics(connector.config(), Set.of()) : null;
         Predicate<String> shown = topic ->
                 node.metadata().topic(topic).isPresent() && caller.may(Operation.DESCRIBE, Resource.topic(topic));
@@ -118,7 +118,7 @@ public final class Overview {
                         .filter(shown)
                         .sorted()
                         .toList());
-        entry.put("group", isSink ? SinkLag.group(connector.name(), connector.config()) : null);
+        entry.put("group", isSink ? connector.group() : null);
         entry.put(
                 "deadLetterTopic",
                 Optional.ofNullable(connector.config().get("errors.deadletterqueue.topic.name"))
@@ -167,7 +167,7 @@ public final class Overview {
             if (entry.path("direction").asText().equals("sink")) {
                 boolean mayRead = deadLetters.topicOf(connector).stream()
                         .allMatch(topic -> caller.may(Operation.READ, Resource.topic(topic.name())));
-                lags.add(lag.of(connector.name(), connector.config())
+                lags.add(lag.of(connector)
                         .thenAcceptBoth(
                                 deadLetters.count(connector),
                                 (records, refusals) -> health.addTo(entry.put("lag", records), refusals, mayRead))

@@ -8,6 +8,7 @@ import io.sluice.actors.group.GroupResponse.CommittedOffset;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.group.Backlog;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
+import io.sluice.connect.service.StoredConnector;
 import io.sluice.log.ErrorCode;
 import java.util.HashMap;
 import java.util.List;
@@ -28,23 +29,20 @@ final class SinkLag {
     }
 
     /** Null if its topics, offsets or their ends are unknown: no figure is better than a wrong one. Never fails. */
-    CompletionStage<Long> of(String connector, Map<String, String> settings) {
+    CompletionStage<Long> of(StoredConnector sink) {
         if (node.metadata().topic(GroupCoordinators.TOPIC).isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
         return node.groupAccess()
-                .ask(new FetchOffsets(group(connector, settings), null), TIMEOUT_MS)
+                .ask(new FetchOffsets(sink.group(), null), TIMEOUT_MS)
                 .thenCompose(fetched -> {
-                    List<String> topics = topics(settings, fetched.offsets().keySet());
+                    List<String> topics =
+                            topics(sink.config(), fetched.offsets().keySet());
                     return fetched.error() == ErrorCode.NONE && topics != null
                             ? sum(positions(topics, fetched.offsets()))
                             : CompletableFuture.completedFuture(null);
                 })
                 .exceptionally(unknown -> null);
-    }
-
-    static String group(String connector, Map<String, String> settings) {
-        return settings.getOrDefault("consumer.override.group.id", "connect-" + connector);
     }
 
     /**

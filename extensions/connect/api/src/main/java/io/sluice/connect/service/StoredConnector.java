@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.service;
 
+import io.sluice.cluster.security.EngineResources;
 import java.util.Map;
 
 /**
@@ -18,5 +19,16 @@ public record StoredConnector(String name, Map<String, String> config, String ta
      */
     public record Changes(long settings, long tasks, int taskCount, long restart) {
         public static final long NONE = -1;
+    }
+
+    /** Whether it is a sink. Only a sink must name its topics, but a mirror names some too. */
+    public boolean readsTopics() {
+        return !config.containsKey("source.cluster.alias")
+                && (config.containsKey("topics") || config.containsKey("topics.regex"));
+    }
+
+    /** The group in which it reads, if it is a sink. */
+    public String group() {
+        return config.getOrDefault("consumer.override.group.id", EngineResources.SINK_PREFIX + name);
     }
 }

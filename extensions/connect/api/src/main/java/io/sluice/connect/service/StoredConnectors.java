@@ -41,6 +41,14 @@ public final class StoredConnectors {
         return known;
     }
 
+    /** Whether a {@linkplain #known known} connector keeps its position in the group {@code connect-NAME}. */
+    public boolean isSinkWithOwnGroup(String name) {
+        StoredConnector connector = known.get(name);
+        return connector != null
+                && connector.readsTopics()
+                && connector.group().equals(EngineResources.SINK_PREFIX + name);
+    }
+
     /**
      * Includes every change that a worker has confirmed before this call. While the topic has no leader, or an open
      * transaction, it is what the node has read so far. If that is nothing, the stage fails with {@code no-leader}.
