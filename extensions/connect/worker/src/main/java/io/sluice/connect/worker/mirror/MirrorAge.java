@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -54,11 +55,15 @@ public final class MirrorAge {
         Optional<Map<String, String>> settings = local.settingsOf(connector);
         return settings.isEmpty()
                 ? Response.noContent().build()
-                : Response.ok(measure(new MirrorSourceConfig(settings.get()), local.offsetsOf(connector)))
+                : Response.ok(measure(
+                                new MirrorSourceConfig(settings.get()),
+                                local.offsetsOf(connector),
+                                () -> local.settingsOf(connector).isPresent()))
                         .build();
     }
 
-    private static Report measure(MirrorSourceConfig config, CloseableOffsetStorageReader offsets)
+    private static Report measure(
+            MirrorSourceConfig config, CloseableOffsetStorageReader offsets, BooleanSupplier exists)
             throws InterruptedException {
         String alias = config.getString("source.cluster.alias");
         List<String> warnings = null;
@@ -71,7 +76,8 @@ public final class MirrorAge {
             positions.forEach(
                     (partition, copied) -> next.put(partition, ((Number) copied.get("offset")).longValue() + 1));
             try (Clusters clusters = new Clusters(config)) {
-                Optional<String> refusal = clusters.commit(next);
+                // A commit of a mirror that was deleted meanwhile would bring its group back in the source.
+                Optional<String> refusal = clusters.commit(exists.getAsBoolean() ? next : Map.of());
                 warnings = clusters.ids(partitions)
                         .map(ids -> new DamagedCopies(alias, ids, source.endOffsets(partitions)).lines(positions))
                         .map(damage ->
