@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.subscription;
 
+import static io.sluice.actors.subscription.ReaderMemory.SMALL_BYTES;
+
 import io.sluice.actors.subscription.core.Handover;
 import io.sluice.actors.subscription.index.Selections;
 import io.sluice.log.batch.Record;
@@ -11,8 +13,8 @@ import java.util.List;
  * subscribers of a node hold their share of the {@link ReaderMemory}, they get small pieces of copies. Not thread-safe.
  */
 final class BudgetedHandover implements Handover {
-    /** So much is not counted. The number of subscriptions bounds it. */
-    private static final int SMALL_BYTES = 4 << 10;
+    /** Up to three pieces wait in the connection of a stalled subscriber. */
+    private static final int PIECE_BYTES = 2 << 10;
 
     /** A subscriber that has taken more than the buffers of a socket hold really reads, and has a further share. */
     private static final long PROVEN_BYTES = 8 << 20;
@@ -46,13 +48,16 @@ final class BudgetedHandover implements Handover {
         }
         long first = DecodedBatch.sizeOf(records.get(0));
         awaitedBytes = first > SMALL_BYTES ? first : 0;
-        if (isWaiting()) {
+        // The shares shrink as readers join, so those that stalled early can hold more than is theirs now.
+        if (isWaiting() || (isProven() && !memory.mayHandOver(0, share()))) {
             memory.starved.increment();
+        }
+        if (isWaiting()) {
             return List.of();
         }
         int pieceBytes = memory.mayHandOver(SubscriptionSettings.GATHERED_BYTES, share())
                 ? SubscriptionSettings.GATHERED_BYTES
-                : SMALL_BYTES;
+                : PIECE_BYTES;
         List<Record> piece = records.subList(0, DecodedBatch.fitting(records, pieceBytes)).stream()
                 .map(record -> decoded ? record : Selections.copy(record))
                 .toList();
@@ -62,7 +67,11 @@ final class BudgetedHandover implements Handover {
     }
 
     private int share() {
-        return takenBytes < PROVEN_BYTES ? 1 : 2;
+        return isProven() ? 2 : 1;
+    }
+
+    boolean isProven() {
+        return takenBytes >= PROVEN_BYTES;
     }
 
     /** Whether the next record is large and has no room. One that is larger than its whole share passes when nothing else does. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.subscription;
 
+import io.sluice.actors.subscription.index.Selections;
 import io.sluice.log.batch.Record;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
@@ -114,6 +115,20 @@ public final class DecodedBatch {
             gathered.add(joined(together));
         }
         return gathered;
+    }
+
+    /**
+     * Copies of its first records that match, which do not keep this batch in memory. There is at least one.
+     *
+     * @param matching some of its records, in their order
+     */
+    public DecodedBatch head(List<Record> matching, int maxBytes) {
+        List<Record> head = matching.subList(0, fitting(matching, maxBytes)).stream()
+                .map(Selections::copy)
+                .toList();
+        long next = head.size() == matching.size() ? nextOffset : head.getLast().offset() + 1;
+        long bytes = head.stream().mapToLong(DecodedBatch::sizeOf).sum() - overhead(head);
+        return new DecodedBatch(fromOffset, next, head, (int) bytes);
     }
 
     private static DecodedBatch joined(List<DecodedBatch> parts) {

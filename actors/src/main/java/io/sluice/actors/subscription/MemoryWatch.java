@@ -3,6 +3,7 @@ package io.sluice.actors.subscription;
 
 import io.sluice.actors.subscription.ReaderMemory.Pressure;
 import io.sluice.actors.subscription.core.SubscriptionCore;
+import io.sluice.actors.subscription.index.IndexedSubscriber;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,16 +16,15 @@ final class MemoryWatch {
     private static final Duration SOON = Duration.ofMillis(100);
     private static final Duration LATER = Duration.ofSeconds(5);
 
-    /** A subscriber must have stalled for so long before it is ended for the sake of others. */
-    private static final Duration EVICTION = Duration.ofSeconds(10);
-
     final BudgetedHandover handover;
 
     private final ReaderMemory memory;
     private final SubscriptionMeters meters;
     private final SubscriptionCore core;
+    private final IndexedSubscriber indexed;
     private final boolean pauses;
     private final boolean counted;
+    private final boolean decodes;
     private final List<ReadPermits.Permit> permits = new ArrayList<>(0);
 
     /** The interval of the pending look; null if there is none. */
@@ -35,13 +35,15 @@ final class MemoryWatch {
     private boolean restricted;
     private long starvedBefore;
 
-    MemoryWatch(SubscriptionEngine engine, SubscriptionCore core, SlowReaderPolicy policy) {
+    MemoryWatch(SubscriptionEngine engine, SubscriptionCore core, IndexedSubscriber indexed, SlowReaderPolicy policy) {
         this.memory = engine.memory();
         this.meters = engine.meters();
         this.core = core;
+        this.indexed = indexed;
         this.counted = engine.isCounted();
+        this.decodes = engine.decodes();
         this.pauses = policy == SlowReaderPolicy.PAUSE;
-        this.handover = new BudgetedHandover(memory, meters.handedOver, engine.decodes());
+        this.handover = new BudgetedHandover(memory, meters.handedOver, decodes);
     }
 
     /** Waits until a backlog may be read. Call {@link #read} when its result is taken. */
@@ -73,11 +75,16 @@ final class MemoryWatch {
         Pressure pressure = memory.pressure(core.bufferedBytes());
         boolean waits = handover.isWaiting();
         if (waits || (pressure == Pressure.OVERFLOWING && !demand)) {
-            core.shed();
+            shed();
         }
-        boolean backlog = !waits && pressure.compareTo(Pressure.FULL) < 0;
-        core.allow(pressure == Pressure.NONE, backlog);
+        boolean backlog = !waits && (handover.isProven() || pressure.compareTo(Pressure.FULL) < 0);
+        // A copy would lose the outcome of a decoder, whose parts are small anyway.
+        core.allow(pressure == Pressure.NONE, backlog, pressure == Pressure.NONE || handover.isProven() || decodes);
         restricted = (demand && !backlog) || (pressure != Pressure.NONE && core.bufferedBytes() > 0);
+    }
+
+    private void shed() {
+        core.shed().forEach(indexed::leave);
     }
 
     /** After how long {@link #look} must be called; null if a pending call will do, or none is needed. */
@@ -100,11 +107,13 @@ final class MemoryWatch {
         if (demand && !progressed) {
             handover.release();
         } else if (!stalled.isZero() && (pauses || restricted)) {
-            core.shed();
+            shed();
         }
         if (demand && handover.isWaiting()) {
             memory.starved.increment();
-        } else if (stalled.compareTo(EVICTION) >= 0 && handover.holdsAny() && memory.starved.sum() != starvedBefore) {
+        } else if (stalled.compareTo(ReaderMemory.EVICTION) >= 0
+                && handover.holdsAny()
+                && memory.starved.sum() != starvedBefore) {
             meters.evicted.increment();
             throw new SubscriptionException(
                     SubscriptionException.Code.EVICTED,

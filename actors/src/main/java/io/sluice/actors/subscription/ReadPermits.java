@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 
 /**
  * Bounds the reads of backlogs that have begun, and that their subscriptions have not taken yet. Nobody knows their size
@@ -12,6 +13,10 @@ import java.util.concurrent.CompletableFuture;
  */
 final class ReadPermits {
     private static final int MAX_READS = 32;
+    private static final int MIN_READS = 4;
+
+    /** A read is assumed to bring a batch of 1 MB, and reads may take a third of the memory for waiting batches. */
+    private static final int BYTES_PER_READ = 3 << 20;
 
     /** The place of one read. */
     static final class Permit {
@@ -19,13 +24,22 @@ final class ReadPermits {
     }
 
     private final Set<Permit> waiting = new LinkedHashSet<>();
-    private int free = MAX_READS;
+    private final LongSupplier waitingLimit;
+    private int running;
+
+    ReadPermits(LongSupplier waitingLimit) {
+        this.waitingLimit = waitingLimit;
+    }
+
+    private int limit() {
+        return Math.clamp(waitingLimit.getAsLong() / BYTES_PER_READ, MIN_READS, MAX_READS);
+    }
 
     /** The longest waiter is granted first. Pass the result to {@link #release} once. */
     synchronized Permit acquire() {
         Permit permit = new Permit();
-        if (free > 0) {
-            free--;
+        if (running < limit()) {
+            running++;
             permit.granted.complete(null);
         } else {
             waiting.add(permit);
@@ -41,8 +55,9 @@ final class ReadPermits {
         if (waiting.remove(released)) {
             return Optional.empty();
         }
-        Optional<Permit> next = waiting.stream().findFirst();
-        next.ifPresentOrElse(waiting::remove, () -> free++);
+        Optional<Permit> next =
+                running > limit() ? Optional.empty() : waiting.stream().findFirst();
+        next.ifPresentOrElse(waiting::remove, () -> running--);
         return next;
     }
 }

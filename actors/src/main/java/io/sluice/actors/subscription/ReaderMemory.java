@@ -1,76 +1,123 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.subscription;
 
+import java.time.Duration;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 
 /**
- * The budget of all subscriptions of a node: {@code sluice.subscription.memory.bytes}. Each kind of memory has a share, so
- * that stalled readers can't take what healthy ones need. Thread-safe.
- *
- * <pre>
- *   partitions    3/8    the state of each subscribed partition; further subscriptions are refused
- *   waiting       3/8    batches in the engine, which gives them back and reads them again
- *   handed over   3/16   batches that subscribers hold; their encodings take the rest
- * </pre>
+ * The budget of all readers of a node: {@code sluice.subscription.memory.bytes}. The readers' own state comes first, and
+ * records share what it leaves. Each kind has a {@link Share}, so that stalled readers can't take what healthy ones need.
+ * Thread-safe.
  */
 public final class ReaderMemory {
-    static final String SETTING = "sluice.subscription.memory.bytes";
+    public static final String SETTING = "sluice.subscription.memory.bytes";
 
-    private static final int PARTITION_BYTES = 1024;
+    /** A reader may always hold so many bytes of records. They count as part of its state. */
+    public static final int SMALL_BYTES = 4 << 10;
 
-    /** A quarter of the share of partitions is kept for subscriptions with no more than these. */
+    /** A reader must have stalled for so long before it is ended for the sake of others. */
+    static final Duration EVICTION = Duration.ofSeconds(10);
+
+    /** The state of a reader with its connection and its small pieces, as {@code bench/ways-out.sh --what stalled} measures it. */
+    public static final int READER_BYTES = 23 << 10;
+
+    static final int PARTITION_BYTES = 1024;
+
+    /** Readers with more partitions than this leave room for those with few. */
     private static final int FEW_PARTITIONS = 16;
 
-    final ReadPermits reads = new ReadPermits();
+    /** The kinds of memory for records, in sixteenths of what the state of the readers leaves. */
+    public enum Share {
+        /** Batches that wait in the engine, which gives them back and reads them again. */
+        WAITING(6),
+        /** Batches that subscribers hold, and their encodings. */
+        HANDED_OVER(4),
+        /** Records that wait in the queues of indexes. */
+        INDEXED(1),
+        /** See {@link AnswerMemory}. */
+        ANSWERS(2),
+        /** Packets that a service has written to full sockets. */
+        PACKETS(2),
+        /** Messages that a service keeps for its clients, and can read again. */
+        MESSAGES(1);
 
-    private final long sixteenth;
-    private final SubscriptionMeters meters;
+        private final int sixteenths;
 
-    /** Counts the subscriptions that have found no room for a large record, so that stalled ones notice them. */
+        Share(int sixteenths) {
+            this.sixteenths = sixteenths;
+        }
+    }
+
+    final ReadPermits reads = new ReadPermits(() -> limit(Share.WAITING));
+
+    /** Counts the subscriptions that have found no room, so that stalled ones notice them. */
     final LongAdder starved = new LongAdder();
 
-    ReaderMemory(long bytes, SubscriptionMeters meters) {
-        this.sixteenth = bytes / 16;
+    private final long bytes;
+    private final SubscriptionMeters meters;
+    private final AnswerMemory answers;
+
+    public ReaderMemory(long bytes, LongSupplier nanoTime, SubscriptionMeters meters) {
+        this.bytes = bytes;
         this.meters = meters;
+        this.answers = new AnswerMemory(() -> limit(Share.ANSWERS), nanoTime, meters);
     }
 
     public static long used(SubscriptionMeters meters) {
-        return meters.partitions.get() * PARTITION_BYTES + meters.waiting.bytes() + meters.handedOver.bytes();
+        return meters.stateBytes.get() + meters.waiting.bytes() + meters.handedOver.bytes() + meters.answerBytes.get();
     }
 
-    /** The caller gives them back in {@link SubscriptionMeters#partitions}, also after a refusal. */
-    void admit(int partitions) {
-        long limit = partitions <= FEW_PARTITIONS ? 6 * sixteenth : 9 * sixteenth / 2;
-        if (meters.partitions.addAndGet(partitions) * PARTITION_BYTES > limit) {
+    /** The bytes that this kind may take now. */
+    public long limit(Share share) {
+        return (bytes - meters.stateBytes.get()) / 16 * share.sixteenths;
+    }
+
+    public AnswerMemory answers() {
+        return answers;
+    }
+
+    /**
+     * Takes memory for the state of a reader, until {@link #leave} gives it back.
+     *
+     * @throws SubscriptionException if there is none
+     */
+    public void admit(long more) {
+        long limit = bytes / 8 * (more <= READER_BYTES + FEW_PARTITIONS * PARTITION_BYTES ? 7 : 5);
+        if (meters.stateBytes.getAndUpdate(used -> used + more > limit ? used : used + more) + more > limit) {
             meters.refused.increment();
             throw new SubscriptionException(
                     SubscriptionException.Code.TOO_MANY_SUBSCRIPTIONS,
-                    "this node has no memory to subscribe to " + partitions + " more partitions (" + SETTING + ")");
+                    "this node has no memory for another reader or its partitions (" + SETTING + ")");
         }
+    }
+
+    public void leave(long admitted) {
+        meters.stateBytes.addAndGet(-admitted);
     }
 
     /** How much the batches that wait for other subscribers restrict one with so many bytes of its own. */
     Pressure pressure(long ownBytes) {
-        long eighths = (meters.waiting.bytes() - ownBytes) / (2 * sixteenth);
-        if (eighths < 2) {
-            return eighths < 1 ? Pressure.NONE : Pressure.CROWDED;
+        long thirds = 3 * (meters.waiting.bytes() - ownBytes) / limit(Share.WAITING);
+        if (thirds < 2) {
+            return thirds < 1 ? Pressure.NONE : Pressure.CROWDED;
         }
-        return eighths == 2 ? Pressure.FULL : Pressure.OVERFLOWING;
+        return thirds == 2 ? Pressure.FULL : Pressure.OVERFLOWING;
     }
 
     /** Each level includes those before it. */
     enum Pressure {
         NONE,
-        /** Nothing is read ahead, and a short stall gives the buffer back. */
+        /** Nothing is read ahead, only the head of a large batch is kept, and a short stall gives the buffer back. */
         CROWDED,
-        /** Only the ends of partitions are read. */
+        /** Only subscribers that have taken much read backlogs. */
         FULL,
         /** What is not taken at once is given back. */
         OVERFLOWING
     }
 
-    /** @param sixteenths how much of the budget may be handed over with these bytes */
-    boolean mayHandOver(long bytes, int sixteenths) {
-        return meters.handedOver.bytes() + bytes <= sixteenths * sixteenth;
+    /** @param quarters how much of the share may be handed over with these bytes; the last quarter is for encodings */
+    boolean mayHandOver(long more, int quarters) {
+        return meters.handedOver.bytes() + more <= limit(Share.HANDED_OVER) / 4 * quarters;
     }
 }

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -199,14 +200,14 @@ final class SharedBatches {
     }
 
     private final Object lock = new Object();
-    private final long maxBytes;
+    private final LongSupplier maxBytes;
     private final Wakeups.Timing timing;
     private final SubscriptionMeters meters;
     private final Map<Key, Readers> readers = new HashMap<>();
     private final Set<Kept> oldest = new LinkedHashSet<>();
     private long bytes;
 
-    SharedBatches(long maxBytes, Wakeups.Timing timing, SubscriptionMeters meters) {
+    SharedBatches(LongSupplier maxBytes, Wakeups.Timing timing, SubscriptionMeters meters) {
         this.maxBytes = maxBytes;
         this.timing = timing;
         this.meters = meters;
@@ -232,7 +233,7 @@ final class SharedBatches {
     }
 
     private void makeRoom() {
-        while (bytes > maxBytes && !oldest.isEmpty()) {
+        while (bytes > maxBytes.getAsLong() && !oldest.isEmpty()) {
             Kept batch = oldest.iterator().next();
             batch.readers.kept.remove(batch.batch.fromOffset());
             forget(batch);

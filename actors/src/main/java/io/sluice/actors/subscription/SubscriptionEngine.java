@@ -55,9 +55,14 @@ public final class SubscriptionEngine implements Subscriptions {
         this.coldReads = coldReads;
         this.decoder = new BatchDecoder(settings.maxDecompressedBytes());
         Wakeups.Timing timing = timing(settings, blocking);
-        this.shared = new SharedBatches(settings.sharedBytes(), timing, meters);
-        this.memory = new ReaderMemory(settings.memoryBytes(), meters);
-        this.scanners = new Scanners(settings.sharedBytes(), new ScanTiming(timing, blocking), meters);
+        this.memory = new ReaderMemory(settings.memoryBytes(), System::nanoTime, meters);
+        this.shared = new SharedBatches(
+                () -> Math.min(settings.sharedBytes(), memory.limit(ReaderMemory.Share.HANDED_OVER)), timing, meters);
+        this.scanners = new Scanners(
+                settings.sharedBytes(),
+                () -> memory.limit(ReaderMemory.Share.INDEXED),
+                new ScanTiming(timing, blocking),
+                meters);
         this.ends = new LeaderEnds(directory, remote, blocking);
         this.growth = new TopicGrowth(directory);
         this.recordDecoder = RecordDecoder.NONE;
@@ -214,7 +219,8 @@ public final class SubscriptionEngine implements Subscriptions {
         return counted;
     }
 
-    ReaderMemory memory() {
+    @Override
+    public ReaderMemory memory() {
         return memory;
     }
 

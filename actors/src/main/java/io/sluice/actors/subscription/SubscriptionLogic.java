@@ -46,7 +46,7 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
     private SubscriptionCore core;
     private IndexedSubscriber subscriber;
     private MemoryWatch memory;
-    private int admitted;
+    private long admitted;
     private DeliveredPositions positions;
     private final Map<PartitionName, Long> starts = new HashMap<>();
     private final List<String> wholeTopics;
@@ -95,7 +95,7 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
     }
 
     private void begin(List<SubscribedPartition> partitions) {
-        admit(partitions.size());
+        admit(ReaderMemory.READER_BYTES + (long) partitions.size() * ReaderMemory.PARTITION_BYTES);
         int most = engine.settings().bufferBytes();
         int buffer = request.bufferBytes() == SubscriptionRequest.DEFAULT_BUFFER
                 ? most
@@ -111,8 +111,8 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
                 request.filter(),
                 positions::moved,
                 engine.meters());
-        memory = new MemoryWatch(engine, core, request.policy());
         subscriber = engine.scanners().subscriber(request.filter(), buffer);
+        memory = new MemoryWatch(engine, core, subscriber, request.policy());
         control.deliver(positions, subscriber);
         for (SubscribedPartition partition : partitions) {
             slots.add(slot(slots.size(), partition, false));
@@ -126,10 +126,10 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
         wholeTopics.forEach(topic -> engine.growth().watch(topic, partitionsOf(topic), grown));
     }
 
-    private void admit(int partitions) {
+    private void admit(long bytes) {
         if (engine.isCounted()) {
-            admitted += partitions;
-            engine.memory().admit(partitions);
+            engine.memory().admit(bytes);
+            admitted += bytes;
         }
     }
 
@@ -153,7 +153,7 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
     }
 
     private void add(SubscribedPartition partition) {
-        admit(1);
+        admit(ReaderMemory.PARTITION_BYTES);
         int index = core.add(partition.name());
         positions.add(partition);
         PartitionSlot slot = slot(index, partition, true);
@@ -178,7 +178,7 @@ final class SubscriptionLogic extends TimerGraphStageLogic {
             core.close();
             memory.close();
         }
-        engine.meters().partitions.addAndGet(-admitted);
+        engine.memory().leave(admitted);
         if (entered) {
             engine.left();
         }

@@ -22,13 +22,16 @@ public final class SubscriptionMeters {
     /** The batches that subscribers may still be encoding or sending. */
     public final BatchTally handedOver = new BatchTally(batch -> batch.handedTo);
 
-    /** The partitions of all subscriptions. */
-    public final AtomicLong partitions = new AtomicLong();
+    /** Memory of the readers themselves: their connections and partitions. */
+    public final AtomicLong stateBytes = new AtomicLong();
+
+    /** Memory of answers and jobs that their sockets have not taken. */
+    public final AtomicLong answerBytes = new AtomicLong();
 
     /** Times that a subscription gave back what it had read. */
     public final LongAdder shed = new LongAdder();
 
-    /** Stalled subscriptions that were ended, because others needed their memory. */
+    /** Stalled readers that were ended, because others needed their memory. */
     public final LongAdder evicted = new LongAdder();
 
     /** Times that a subscription had no room to read on. */

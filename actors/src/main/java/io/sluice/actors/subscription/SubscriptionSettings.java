@@ -23,7 +23,7 @@ public record SubscriptionSettings(
         Duration linger,
         int maxDecompressedBytes) {
     public static final SubscriptionSettings DEFAULTS = new SubscriptionSettings(
-            256 << 10, 32L << 20, 512L << 20, 10_000, Duration.ofSeconds(1), Duration.ofMillis(40), 100 << 20);
+            256 << 10, 32L << 20, 512L << 20, 20_000, Duration.ofSeconds(1), Duration.ofMillis(40), 100 << 20);
 
     /** What one read brings, if batches are no larger. */
     static final int READ_BYTES = 128 << 10;

@@ -26,6 +26,11 @@ public interface Subscriptions {
         return this;
     }
 
+    /** The budget that subscriptions share with all other readers of the node. By default, nobody shares it. */
+    default ReaderMemory memory() {
+        return SubscriptionEngine.ofNothing().memory();
+    }
+
     /** Reads single batches of a partition. By default, no partition can be read. */
     default RangeReader reader(UUID topicId, PartitionName partition) {
         return SubscriptionEngine.ofNothing().reader(topicId, partition);

@@ -18,7 +18,7 @@ class DecodedPartsTest {
     private static final int PART_BYTES = 10_000;
 
     private final SubscriptionMeters meters = new SubscriptionMeters();
-    private final SharedBatches shared = new SharedBatches(25_000, Wakeups.Timing.AT_ONCE, meters);
+    private final SharedBatches shared = new SharedBatches(() -> 25_000, Wakeups.Timing.AT_ONCE, meters);
     private final DecodedBatch stored = new DecodedBatch(
             0,
             20,

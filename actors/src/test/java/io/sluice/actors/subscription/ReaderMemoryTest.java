@@ -63,11 +63,30 @@ class ReaderMemoryTest {
             reached.add(subscriber.next().nextOffset());
         }
 
-        Awaitility.await().until(() -> rig.meters.shed.sum() > 0 && ReaderMemory.used(rig.meters) < BUDGET / 2);
+        Awaitility.await()
+                .until(() -> rig.meters.shed.sum() > 0
+                        && ReaderMemory.used(rig.meters) - rig.meters.stateBytes.get() < BUDGET / 3);
         assertThat(from(0).values(all.size())).isEqualTo(all);
         int last = reached.get(BATCHES - 1).intValue();
         assertThat(last).as("the last one has got only a piece").isLessThan(all.size());
         assertThat(stalled.get(BATCHES - 1).values(all.size() - last)).isEqualTo(all.subList(last, all.size()));
+    }
+
+    @Test
+    void aCrowdedNodeKeepsOnlyTheHeadOfALargeBatchAndSkipsNothing() throws Exception {
+        open(1);
+        List<String> all = IntStream.range(0, 3 * RECORDS)
+                .mapToObj(ReaderMemoryTest::value)
+                .toList();
+        rig.append(0, all.toArray(String[]::new));
+        rig.meters.waiting.add(new DecodedBatch(0, 1, List.of(), BUDGET / 7));
+
+        Subscriber subscriber = from(7);
+
+        int reached = (int) subscriber.next().nextOffset();
+        assertThat(rig.meters.bufferedBytes.get()).isLessThanOrEqualTo(64 << 10);
+        assertThat(subscriber.values(all.size() - reached)).isEqualTo(all.subList(reached, all.size()));
+        assertThat(rig.meters.sharedMisses.sum()).as("reads of the one batch").isGreaterThan(4);
     }
 
     @Test
@@ -85,9 +104,30 @@ class ReaderMemoryTest {
     }
 
     @Test
+    void theIndexQueuesLittleForStalledSubscribersAndTheyMissNothing() throws Exception {
+        open(1);
+        List<Subscriber> stalled = IntStream.range(0, 20)
+                .mapToObj(each -> rig.subscribe(new ValueFilter(value(each)).request(SlowReaderPolicy.PAUSE)))
+                .toList();
+        Awaitility.await().until(() -> rig.meters.indexed.get() == stalled.size());
+        long values = rig.meters.indexBytes.get();
+        String[] oneForEach = IntStream.range(0, stalled.size())
+                .mapToObj(ReaderMemoryTest::value)
+                .toArray(String[]::new);
+
+        for (int round = 0; round < 2 * RECORDS; round++) {
+            rig.append(0, oneForEach);
+        }
+
+        Awaitility.await().until(() -> rig.meters.indexOverflows.sum() >= stalled.size());
+        assertThat(rig.meters.indexBytes.get() - values).isLessThan(BUDGET / 16);
+        assertThat(stalled.getFirst().values(2 * RECORDS)).hasSize(2 * RECORDS).containsOnly(value(0));
+    }
+
+    @Test
     void thePartitionsOfAllSubscriptionsAreLimitedAndFreed() throws Exception {
         open(20);
-        List<Subscriber> subscribers = IntStream.range(0, 30)
+        List<Subscriber> subscribers = IntStream.range(0, 40)
                 .mapToObj(each -> rig.subscribe(LogRig.all(LogRig.EARLIEST)))
                 .toList();
 
@@ -95,6 +135,7 @@ class ReaderMemoryTest {
 
         rig.subscribe(LogRig.only(0)).started();
         subscribers.forEach(Subscriber::cancel);
-        Awaitility.await().until(() -> rig.meters.partitions.get() == 1);
+        Awaitility.await()
+                .until(() -> rig.meters.stateBytes.get() == ReaderMemory.READER_BYTES + ReaderMemory.PARTITION_BYTES);
     }
 }

@@ -27,7 +27,7 @@ class SharedBatchesTest {
     }
 
     private final SubscriptionMeters meters = new SubscriptionMeters();
-    private final SharedBatches shared = new SharedBatches(3L * BATCH_BYTES, Wakeups.Timing.AT_ONCE, meters);
+    private final SharedBatches shared = new SharedBatches(() -> 3L * BATCH_BYTES, Wakeups.Timing.AT_ONCE, meters);
     private final AtomicLong secondAt = new AtomicLong();
     private final SharedBatches.Readers first = shared.join(ORDERS, 1, Isolation.READ_COMMITTED, new AtomicLong());
     private final SharedBatches.Readers second = shared.join(ORDERS, 1, Isolation.READ_COMMITTED, secondAt);
@@ -72,7 +72,7 @@ class SharedBatchesTest {
     @Test
     void batchesStayOnlyUntilTheSlowestSubscriberHasPassedThem() {
         // Given
-        SharedBatches roomy = new SharedBatches(Long.MAX_VALUE, Wakeups.Timing.AT_ONCE, meters);
+        SharedBatches roomy = new SharedBatches(() -> Long.MAX_VALUE, Wakeups.Timing.AT_ONCE, meters);
         AtomicLong fastAt = new AtomicLong();
         SharedBatches.Readers readers = roomy.join(ORDERS, 1, Isolation.READ_COMMITTED, fastAt);
         roomy.join(ORDERS, 1, Isolation.READ_COMMITTED, new AtomicLong(60));

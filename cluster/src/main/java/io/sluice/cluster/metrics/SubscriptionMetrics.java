@@ -57,7 +57,7 @@ public final class SubscriptionMetrics {
         metrics.counter("subscription.shared.misses", "reads from the log", meters.sharedMisses);
         metrics.gauge(
                 "subscription.memory.bytes",
-                "memory of the subscriptions' partitions, and of the batches that they hold",
+                "memory of the readers, and of the batches, jobs and answers that they hold",
                 () -> ReaderMemory.used(meters));
         metrics.counter(
                 "subscription.memory.shed",
@@ -65,7 +65,7 @@ public final class SubscriptionMetrics {
                 meters.shed);
         metrics.counter(
                 "subscription.memory.evicted",
-                "stalled subscribers that were disconnected to make room for large records",
+                "stalled readers that were disconnected because others needed their memory",
                 meters.evicted);
         metrics.gauge(
                 "subscription.shared.bytes",

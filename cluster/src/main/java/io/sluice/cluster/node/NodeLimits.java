@@ -46,8 +46,8 @@ public final class NodeLimits {
                 settings.intValue("sluice.controller.requests.max"));
     }
 
-    public static long readerBytes(BrokerSettings settings) {
+    private static long readerBytes(BrokerSettings settings) {
         long bytes = settings.longValue("sluice.subscription.memory.bytes");
-        return bytes > 0 ? Math.max(bytes, 1 << 20) : Runtime.getRuntime().maxMemory() / 2;
+        return bytes > 0 ? Math.max(bytes, 1 << 20) : Runtime.getRuntime().maxMemory() / 5 * 3;
     }
 }

@@ -27,7 +27,6 @@ import io.sluice.cluster.group.GroupLags;
 import io.sluice.cluster.membership.RelayMeters;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.QueueCreation;
-import io.sluice.cluster.node.NodeLimits;
 import io.sluice.cluster.relay.CoordinatorLocator;
 import io.sluice.cluster.relay.RelayLimits;
 import io.sluice.cluster.relay.RelayLink;
@@ -145,12 +144,7 @@ public final class ShareGroups implements Service.Instance, ShareStates, QueueSe
                 topic -> context.rules().logConfig(context.images().image(), topic),
                 metrics);
         this.states = new StateChanges(stored, access);
-        this.queues = new Queues(
-                node,
-                access,
-                context.options().metrics(),
-                Timers.of(context.system()),
-                NodeLimits.readerBytes(settings));
+        this.queues = new Queues(node, access, context.options().metrics(), Timers.of(context.system()));
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.sluice.http.queue;
 
 import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.model.ContentTypes;
-import akka.http.javadsl.model.HttpEntities;
 import akka.http.javadsl.model.HttpResponse;
 import akka.stream.SharedKillSwitch;
 import akka.stream.javadsl.Source;
@@ -19,7 +18,6 @@ import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.JsonBody;
 import io.sluice.http.route.MemoryBudget;
-import io.sluice.http.route.ProblemException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +34,6 @@ final class Leases {
     private final Node node;
     private final ActorSystem<?> system;
     private final Queues queues;
-    private final MemoryBudget memory;
     private final SchemaRecords schemas;
     private final SharedKillSwitch end;
 
@@ -44,7 +41,6 @@ final class Leases {
         this.node = node;
         this.system = system;
         this.queues = queues;
-        this.memory = memory;
         this.schemas = SchemaRecords.of(node, memory);
         this.end = end;
     }
@@ -91,18 +87,9 @@ final class Leases {
         return taking;
     }
 
-    private HttpResponse response(Exchange exchange, ByteString json) {
-        MemoryBudget.Hold hold;
-        try {
-            hold = memory.hold(json.size(), exchange.peer());
-        } catch (ProblemException busy) {
-            // The records were locked, which counts as a delivery.
-            throw busy.problem().afterWrite().asException();
-        }
+    private static HttpResponse response(Exchange exchange, ByteString json) {
         exchange.caller().charge(QuotaType.FETCH, json.size());
-        Source<ByteString, ?> bytes = Source.single(json)
-                .watchTermination((none, taken) -> taken.whenComplete((done, failure) -> hold.close()));
-        return HttpResponse.create().withEntity(HttpEntities.create(ContentTypes.APPLICATION_JSON, json.size(), bytes));
+        return HttpResponse.create().withEntity(ContentTypes.APPLICATION_JSON, json);
     }
 
     private static List<String> topics(JsonNode list) {

@@ -5,6 +5,8 @@ import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpMethods;
 import akka.http.javadsl.model.HttpResponse;
 import io.sluice.actors.partition.PartitionHandle;
+import io.sluice.actors.subscription.AnswerMemory;
+import io.sluice.actors.subscription.ReaderMemory;
 import io.sluice.actors.subscription.RecordDecoder;
 import io.sluice.actors.subscription.SubscriptionException;
 import io.sluice.actors.subscription.TopicIds;
@@ -61,6 +63,7 @@ public final class ReadRoutes implements Routes {
     private final RecordReader reader;
     private final Waits waits;
     private final MemoryBudget memory;
+    private final AnswerMemory answers;
     private final SchemaRecords schemas;
     private final Executor blocking;
     private final Executor coldReads;
@@ -74,6 +77,7 @@ public final class ReadRoutes implements Routes {
         this.reader = new RecordReader(limits);
         this.waits = waits;
         this.memory = memory;
+        this.answers = node.subscriptions().memory().answers();
         this.schemas = SchemaRecords.of(node, memory);
         this.blocking = blocking;
     }
@@ -198,7 +202,7 @@ public final class ReadRoutes implements Routes {
             Exchange exchange, TopicInfo topic, PartitionHandle handle, ReadQuery query, Supplier<LogView> view) {
         boolean cached = view.get().isCached(query.offset(), query.bytesMax());
         Executor timed = exchange.caller().timed(cached ? blocking : coldReads);
-        return reader.retrying(timed, () -> respond(exchange, topic, handle, query, view.get(), timed))
+        return reader.retrying(timed, () -> respond(exchange, topic, handle, affordable(query), view.get(), timed))
                 .thenCompose(response -> response);
     }
 
@@ -215,20 +219,22 @@ public final class ReadRoutes implements Routes {
                     .thenApply(page -> granted.allowsAll() ? page : allowed(granted, topic, partition, page, query))
                     .thenApply(page -> {
                         byte[] json = RecordJson.page(topic.name(), TopicIds.text(topic.id()), partition, page, query);
-                        hold.becomes(json.length);
                         exchange.caller().charge(QuotaType.FETCH, json.length);
-                        return Answers.held(ContentTypes.APPLICATION_JSON, json, hold);
+                        return Answers.bytes(200, ContentTypes.APPLICATION_JSON, json);
                     })
-                    .whenComplete((response, failure) -> {
-                        if (failure != null) {
-                            hold.close();
-                        }
-                    });
+                    .whenComplete((response, failure) -> hold.close());
         } catch (NotCachedException | RuntimeException | Error failure) {
             // So a read that waits for the object store holds no memory.
             hold.close();
             throw failure;
         }
+    }
+
+    /** A page is short while stalled clients hold the memory for answers. The next read goes on behind it. */
+    private ReadQuery affordable(ReadQuery asked) {
+        return answers.hasRoom((long) JSON_FACTOR * asked.bytesMax(), false)
+                ? asked
+                : asked.upTo(asked.recordsMax(), ReaderMemory.SMALL_BYTES / JSON_FACTOR);
     }
 
     private static ReadPage allowed(

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.route;
 
-import akka.NotUsed;
 import akka.http.javadsl.model.ContentType;
 import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpEntities;
@@ -9,8 +8,6 @@ import akka.http.javadsl.model.HttpHeader;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.headers.Connection;
 import akka.http.javadsl.model.headers.RawHeader;
-import akka.stream.javadsl.Source;
-import akka.util.ByteString;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -47,16 +44,6 @@ public final class Answers {
     /** Some bytes of a kind. */
     public static HttpResponse bytes(int status, ContentType type, byte[] bytes) {
         return HttpResponse.create().withStatus(status).withEntity(HttpEntities.create(type, bytes));
-    }
-
-    /** 200, with bytes whose memory is given back when the client has taken them. */
-    public static HttpResponse held(ContentType type, byte[] body, MemoryBudget.Hold hold) {
-        Source<ByteString, NotUsed> bytes = Source.single(ByteString.fromArrayUnsafe(body))
-                .watchTermination((none, taken) -> {
-                    taken.whenComplete((done, failure) -> hold.close());
-                    return none;
-                });
-        return HttpResponse.create().withEntity(HttpEntities.create(type, body.length, bytes));
     }
 
     /** A status alone. */

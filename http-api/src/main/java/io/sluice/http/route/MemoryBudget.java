@@ -4,7 +4,7 @@ package io.sluice.http.route;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Memory that bodies of requests and responses may take together ({@code sluice.http.memory.max.bytes}). Any thread. */
+/** Memory that bodies of requests and reads in progress may take together ({@code sluice.http.memory.max.bytes}). Any thread. */
 public final class MemoryBudget {
     private final long bytesMax;
     private final AtomicLong used = new AtomicLong();
@@ -28,14 +28,6 @@ public final class MemoryBudget {
 
         private void release() {
             add(-bytes.getAndSet(0), peer);
-        }
-
-        /** It turns out to be more, or less. Nothing any more stays nothing. */
-        public void becomes(long other) {
-            long before = bytes.getAndUpdate(held -> held == 0 ? 0 : other);
-            if (before != 0) {
-                add(other - before, peer);
-            }
         }
 
         /**

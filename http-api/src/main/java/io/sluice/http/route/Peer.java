@@ -15,6 +15,9 @@ public interface Peer {
     /** The whole request has arrived. Until it is answered the connection is not idle, because it waits for the node. */
     default void awaitsAnswer() {}
 
+    /** Resets the connection, so that what waits for it is freed. */
+    default void cut() {}
+
     /** Whose limit applies to the memory that is held for this peer. */
     default Optional<Subject> subject() {
         return Optional.empty();
@@ -31,6 +34,11 @@ public interface Peer {
             @Override
             public void awaitsAnswer() {
                 Peer.this.awaitsAnswer();
+            }
+
+            @Override
+            public void cut() {
+                Peer.this.cut();
             }
 
             @Override

@@ -48,11 +48,15 @@ public final class StreamGuard<T> extends GraphStage<FlowShape<T, T>> {
      * once a second. It logs these problems, and those of its source.
      */
     public static <T> Flow<T, T, NotUsed> requiring(Caller caller, Operation operation, List<Resource> resources) {
-        Flow<T, T, NotUsed> guard = caller.isPermanent() ? Flow.create() : rights(caller, operation, resources);
-        return guard.mapError(Throwable.class, failure -> RefusedStreams.logged(caller, failure));
+        return StreamGuard.<T>rights(caller, operation, resources)
+                .mapError(Throwable.class, failure -> RefusedStreams.logged(caller, failure));
     }
 
-    private static <T> Flow<T, T, NotUsed> rights(Caller caller, Operation operation, List<Resource> resources) {
+    /** The same checks, for a stream that logs its problems itself. */
+    public static <T> Flow<T, T, NotUsed> rights(Caller caller, Operation operation, List<Resource> resources) {
+        if (caller.isPermanent()) {
+            return Flow.create();
+        }
         return checking(() -> {
             caller.requireSession();
             for (Resource resource : resources) {

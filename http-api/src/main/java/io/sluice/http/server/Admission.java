@@ -4,6 +4,7 @@ package io.sluice.http.server;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
@@ -13,6 +14,7 @@ final class Admission {
     private final HttpMetrics metrics;
     private final Map<InetAddress, Integer> perAddress = new ConcurrentHashMap<>();
 
+    private final AtomicInteger streams = new AtomicInteger();
     private final Predicate<InetAddress> isProxy;
     private final ToIntFunction<InetAddress> quota;
 
@@ -30,10 +32,28 @@ final class Admission {
 
     /** A connection is there. @return null if it is welcome, else why it is not; it counts either way, until it has left */
     String enter() {
-        return metrics.connections.incrementAndGet() <= limits.connectionsMax()
+        return metrics.connections.incrementAndGet() - streams.get() <= limits.connectionsMax()
                 ? null
                 : refused("There are already " + limits.connectionsMax()
                         + " connections, the most allowed (sluice.http.connections.max).");
+    }
+
+    /** Whether connections run short, so that none is kept open for a further request. */
+    boolean isCrowded() {
+        return metrics.connections.get() - streams.get() > limits.connectionsMax() - limits.connectionsMax() / 4;
+    }
+
+    /**
+     * A connection has become a stream, which the limits of readers bound. It still counts for its address.
+     *
+     * @return takes the place of {@link #leave}
+     */
+    Runnable becameStream(InetAddress address) {
+        streams.incrementAndGet();
+        return () -> {
+            leave(address);
+            streams.decrementAndGet();
+        };
     }
 
     /** The address of a connection is known: likewise. */

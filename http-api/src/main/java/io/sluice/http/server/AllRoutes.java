@@ -4,7 +4,6 @@ package io.sluice.http.server;
 import akka.stream.javadsl.Source;
 import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.cluster.Node;
-import io.sluice.cluster.node.NodeLimits;
 import io.sluice.cluster.produce.RecordProducer;
 import io.sluice.cluster.produce.Transactions;
 import io.sluice.cluster.share.queue.QueueService;
@@ -110,13 +109,7 @@ final class AllRoutes {
                         services.blocking(),
                         services.meters()),
                 new StreamRoutes(
-                        subscriptions,
-                        schemas,
-                        others,
-                        services.system(),
-                        services.heartbeat(),
-                        services.streams(),
-                        NodeLimits.subscriptions(node.settings()).memoryBytes()),
+                        subscriptions, schemas, others, services.system(), services.heartbeat(), services.streams()),
                 new GroupRoutes(node, finder, others, ends, services.bodies(), services.clock()),
                 new ClusterRoutes(node, others, services.blocking(), services.clock()),
                 new NodeConfigRoutes(node, others),

@@ -4,6 +4,7 @@ package io.sluice.http.server;
 import akka.stream.javadsl.Source;
 import io.sluice.actors.subscription.PartitionName;
 import io.sluice.actors.subscription.RangeReader;
+import io.sluice.actors.subscription.ReaderMemory;
 import io.sluice.actors.subscription.RecordDecoder;
 import io.sluice.actors.subscription.SubscriptionControl;
 import io.sluice.actors.subscription.SubscriptionEvent;
@@ -42,6 +43,11 @@ record ClientSubscriptions(Subscriptions all, Supplier<MetadataImage> metadata) 
             throw new SubscriptionException(
                     SubscriptionException.Code.UNKNOWN_TOPIC, "topic '" + name + "' now belongs to an engine");
         }
+    }
+
+    @Override
+    public ReaderMemory memory() {
+        return all.memory();
     }
 
     @Override

@@ -13,8 +13,18 @@ final class Guest implements Peer {
     private record Farewell(Runnable action, Object identity) {}
 
     private final Set<Farewell> farewells = ConcurrentHashMap.newKeySet();
+    private volatile Runnable cut = () -> {};
     private volatile boolean gone;
     private volatile boolean awaitsAnswer;
+
+    void onCut(Runnable action) {
+        cut = action;
+    }
+
+    @Override
+    public void cut() {
+        cut.run();
+    }
 
     @Override
     public void awaitsAnswer() {

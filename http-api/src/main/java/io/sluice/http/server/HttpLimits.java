@@ -10,6 +10,7 @@ import java.time.Duration;
  *
  * @param connectionsMax {@code sluice.http.connections.max}
  * @param connectionsPerAddressMax {@code sluice.http.connections.per.address.max}
+ * @param streamsMax {@code sluice.subscriptions.max}, once for subscriptions and once for the workers of queues
  * @param idleTimeout {@code sluice.http.idle.timeout.ms}
  * @param sendBufferBytes {@code sluice.http.send.buffer.bytes}: of a connection, in the kernel; -1 for as the kernel likes
  * @param uriBytesMax {@code sluice.http.uri.max.bytes}
@@ -23,6 +24,7 @@ import java.time.Duration;
 public record HttpLimits(
         int connectionsMax,
         int connectionsPerAddressMax,
+        long streamsMax,
         Duration idleTimeout,
         int sendBufferBytes,
         int uriBytesMax,
@@ -43,6 +45,7 @@ public record HttpLimits(
         return new HttpLimits(
                 settings.intValue("sluice.http.connections.max"),
                 settings.intValue("sluice.http.connections.per.address.max"),
+                2L * settings.subscriptionsMax(),
                 Duration.ofMillis(settings.longValue("sluice.http.idle.timeout.ms")),
                 settings.intValue("sluice.http.send.buffer.bytes"),
                 settings.intValue("sluice.http.uri.max.bytes"),

@@ -32,6 +32,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
+import java.util.function.IntConsumer;
 
 /** A port that speaks HTTP/1.1, and on each connection what a response switches it to. */
 final class HttpListener {
@@ -54,26 +55,26 @@ final class HttpListener {
      * Binds and serves.
      *
      * @param requests one for each connection; finds its {@link Line.On} among its attributes
-     * @param idleTimeout a connection over which no byte has come or gone for so long, or a quarter more, is closed
      */
     static CompletionStage<HttpListener> bind(
             ActorSystem<?> system,
             InetSocketAddress address,
             ServerSettings settings,
             ConnectionStage requests,
-            Duration idleTimeout,
+            HttpLimits limits,
             Optional<Https> https) {
         Lines lines = new Lines();
+        SendBuffer buffer = new SendBuffer(limits.sendBufferBytes());
         Flow<ByteString, ByteString, NotUsed> http = http(system, settings, requests);
         return accept(
                         system,
                         address,
                         settings,
-                        (connection, socket) ->
-                                serve(connection, socket, http, lines, https).run(system))
+                        (connection, socket) -> serve(connection, socket, http, lines, buffer, https)
+                                .run(system))
                 .thenApply(bound -> {
                     stopNodeOnFailure(system, "the HTTP listener", bound.second());
-                    Duration tick = idleTimeout.dividedBy(Lines.TICKS);
+                    Duration tick = limits.idleTimeout().dividedBy(Lines.TICKS);
                     Cancellable clock =
                             system.scheduler().scheduleAtFixedRate(tick, tick, lines::tick, system.executionContext());
                     return new HttpListener(bound.first(), lines, clock, https);
@@ -151,9 +152,11 @@ final class HttpListener {
             Socket socket,
             Flow<ByteString, ByteString, NotUsed> http,
             Lines lines,
+            SendBuffer buffer,
             Optional<Https> https) {
         InetAddress address = connection.remoteAddress().getAddress();
-        var bytes = LingeringClose.around(connection, socket, lines, CLOSE_WITHIN);
+        IntConsumer written = lines.isCrowded() ? buffer.startSmall(socket) : size -> {};
+        var bytes = LingeringClose.around(connection, socket, lines, written, CLOSE_WITHIN);
         Optional<TlsStage> tls = https.map(shared -> new TlsStage(shared, address));
         return tls.map(stage -> bytes.join(BidiFlow.fromGraph(stage)))
                 .orElse(bytes)

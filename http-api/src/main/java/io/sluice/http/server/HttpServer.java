@@ -175,10 +175,11 @@ public final class HttpServer implements Protocol.Server {
                     blocking,
                     options.clock(),
                     options.meters());
+            HeldAnswers answers = new HeldAnswers(node.subscriptions().memory().answers());
             OverviewRoutes overview = new OverviewRoutes(services);
             List<Endpoint> all = AllRoutes.of(services, overview, options.apis());
             Function<List<Endpoint>, BiFunction<Peer, HttpRequest, CompletionStage<HttpResponse>>> serve = routes -> {
-                Router router = new Router(routes, metrics, HostRule.of(node), pages, logins, bodies::discard);
+                Router router = new Router(routes, metrics, HostRule.of(node), pages, logins, answers, bodies::discard);
                 return (peer, request) -> router.handle(peer, LingeringBody.around(proxies.resolve(request)));
             };
             Admission admission = new Admission(limits, metrics, proxies::contains, node.quotas()::admitConnection);
@@ -208,8 +209,8 @@ public final class HttpServer implements Protocol.Server {
         }
         ServerSettings settings = ServerConfig.of(
                 options.limits(), options.sockets(), system.settings().config());
-        CompletionStage<HttpListener> listener = HttpListener.bind(
-                system, address, settings, requests, options.limits().idleTimeout(), https(node, options));
+        CompletionStage<HttpListener> listener =
+                HttpListener.bind(system, address, settings, requests, options.limits(), https(node, options));
         return awaitBound(listener.toCompletableFuture(), system, new HostPort(options.host(), options.port()));
     }
 

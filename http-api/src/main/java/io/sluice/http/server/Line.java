@@ -17,8 +17,14 @@ interface Line {
 
     Optional<ClientCertificate> certificate();
 
-    /** The next response says 101: behind it the connection speaks something else, and nothing is left of HTTP. */
-    void becomes(Graph<FlowShape<ByteString, ByteString>, ?> protocol);
+    /** After the head of the next response, which has this status, the connection speaks something else, and nothing is left of HTTP. */
+    void becomes(int status, Graph<FlowShape<ByteString, ByteString>, ?> protocol);
+
+    /** @param closed is called once, when the client has closed its side or the connection has ended */
+    void onClose(Runnable closed);
+
+    /** Resets the connection. Any thread may call this. */
+    void cut();
 
     /** @param finish ends HTTP once the request that is being answered is; may be called at any time, more than once, from any thread */
     void onFinish(Runnable finish);

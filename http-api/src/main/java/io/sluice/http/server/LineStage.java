@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.server;
 
-import akka.Done;
 import akka.NotUsed;
 import akka.stream.Attributes;
 import akka.stream.FlowShape;
 import akka.stream.Graph;
 import akka.stream.Inlet;
 import akka.stream.Outlet;
+import akka.stream.StreamTcpException;
 import akka.stream.SubscriptionWithCancelException;
 import akka.stream.javadsl.Flow;
 import akka.stream.javadsl.Source;
@@ -24,23 +24,21 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * One TCP connection from its first byte to its last. Whatever it speaks runs within it: first HTTP, and after a response of 101 something else.
+ * One TCP connection from its first byte to its last. Whatever it speaks runs within it: first HTTP, and then perhaps a WebSocket, or the body of a stream.
  *
  * <pre>
  *            +------------------------------ line ------------------------------+
- *   bytes -> | in  ->  to  -> [ HTTP, until a 101 | WebSocket ] -> from  -> out | -> bytes
+ *   bytes -> | in  ->  to  -> [ HTTP | WebSocket, or a stream ] -> from  -> out | -> bytes
  *            +------------------------------------------------------------------+
  * </pre>
  *
  * <p><b>Design note:</b> Akka HTTP can switch protocols by itself, but its twenty-odd stages, with a parser that has a cache of its own, then stay as long as the
- * connection does: some 20 kB, of which a WebSocket that is open for days needs nothing. Here they end with the 101 and are gone.
+ * connection does: some 20 kB, of which a WebSocket or stream that is open for days needs nothing. Here they end with the head of the last response.
  *
  * <p>Backpressure: bytes are asked for when the protocol asks for some, and taken from it when the connection takes some. Once the protocol takes no
  * more, what comes is thrown away until it has said its last: a connection with bytes that nobody has read is reset, and the client would not see the answer.
  */
 final class LineStage extends GraphStage<FlowShape<ByteString, ByteString>> {
-    private static final ByteString SWITCHING = ByteString.fromString("HTTP/1.1 101 ");
-
     private final Inlet<ByteString> in = Inlet.create("line.in");
     private final Outlet<ByteString> out = Outlet.create("line.out");
     private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
@@ -72,9 +70,11 @@ final class LineStage extends GraphStage<FlowShape<ByteString, ByteString>> {
     }
 
     private final class Logic extends GraphStageLogic implements Line, Lines.Open {
-        private AsyncCallback<Done> abort;
+        private AsyncCallback<Runnable> inStream;
         private Protocol protocol;
         private Graph<FlowShape<ByteString, ByteString>, ?> next;
+        private ByteString lastHead;
+        private Runnable closed = () -> {};
         private volatile Runnable finish;
         private volatile BooleanSupplier waits;
         private volatile int movedAt;
@@ -103,8 +103,23 @@ final class LineStage extends GraphStage<FlowShape<ByteString, ByteString>> {
         }
 
         @Override
-        public void becomes(Graph<FlowShape<ByteString, ByteString>, ?> other) {
+        public void becomes(int status, Graph<FlowShape<ByteString, ByteString>, ?> other) {
+            lastHead = ByteString.fromString("HTTP/1.1 " + status + " ");
             next = other;
+        }
+
+        @Override
+        public void onClose(Runnable action) {
+            closed = action;
+            if (peerFinished) {
+                notifyClosed();
+            }
+        }
+
+        private void notifyClosed() {
+            Runnable action = closed;
+            closed = () -> {};
+            action.run();
         }
 
         @Override
@@ -138,7 +153,12 @@ final class LineStage extends GraphStage<FlowShape<ByteString, ByteString>> {
 
         @Override
         public void abort() {
-            abort.invoke(Done.getInstance());
+            inStream.invoke(this::completeStage);
+        }
+
+        @Override
+        public void cut() {
+            inStream.invoke(() -> failStage(new StreamTcpException("the client has stalled")));
         }
 
         private void moved() {
@@ -152,7 +172,7 @@ final class LineStage extends GraphStage<FlowShape<ByteString, ByteString>> {
 
         @Override
         public void preStart() {
-            abort = createAsyncCallback(done -> completeStage());
+            inStream = createAsyncCallback(Runnable::run);
             movedAt = lines.now();
             protocol = new Protocol();
             protocol.begin(http.addAttributes(Attributes.apply(new Line.On(this))));
@@ -162,6 +182,7 @@ final class LineStage extends GraphStage<FlowShape<ByteString, ByteString>> {
         @Override
         public void postStop() {
             protocol.leave(null);
+            notifyClosed();
             lines.closed(this);
         }
 
@@ -169,6 +190,7 @@ final class LineStage extends GraphStage<FlowShape<ByteString, ByteString>> {
             Protocol before = protocol;
             Graph<FlowShape<ByteString, ByteString>, ?> after = next;
             next = null;
+            lastHead = null;
             finish = null;
             waits = null;
             protocol = new Protocol();
@@ -193,7 +215,8 @@ final class LineStage extends GraphStage<FlowShape<ByteString, ByteString>> {
             @Override
             public void onUpstreamFinish() {
                 peerFinished = true;
-                if (held == null) {
+                notifyClosed();
+                if (held == null && !protocol.to.isClosed()) {
                     protocol.to.complete();
                 }
             }
@@ -307,7 +330,7 @@ final class LineStage extends GraphStage<FlowShape<ByteString, ByteString>> {
             private void take(ByteString bytes) {
                 moved();
                 push(out, bytes);
-                if (next != null && bytes.take(SWITCHING.size()).equals(SWITCHING)) {
+                if (next != null && bytes.take(lastHead.size()).equals(lastHead)) {
                     change();
                 }
             }

@@ -11,6 +11,9 @@ final class Lines {
     /** Its clock goes on so many times within the time after which an idle connection is closed: it is closed that much later at most. */
     static final int TICKS = 4;
 
+    /** Each connection has two parts here, so these are a thousand connections. */
+    private static final int CROWD = 2_000;
+
     /** An open connection. */
     interface Open {
         /** The {@link #now} at which bytes have passed last, or the node has owed an answer. */
@@ -30,6 +33,10 @@ final class Lines {
 
     int now() {
         return now;
+    }
+
+    boolean isCrowded() {
+        return open.size() > CROWD;
     }
 
     void opened(Open line) {

@@ -11,6 +11,7 @@ import akka.stream.SubscriptionWithCancelException;
 import akka.stream.javadsl.BidiFlow;
 import akka.stream.javadsl.Flow;
 import akka.stream.javadsl.Tcp;
+import akka.stream.scaladsl.TcpAttributes;
 import akka.stream.stage.AbstractInOutHandler;
 import akka.stream.stage.AsyncCallback;
 import akka.stream.stage.GraphStage;
@@ -22,6 +23,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntConsumer;
 
 /**
  * Closes a connection in stages (RFC 9112, section 9.6): the output after the last byte, and the socket when the peer has
@@ -34,6 +36,9 @@ final class LingeringClose extends GraphStage<BidiShape<ByteString, ByteString, 
 
     /** Akka does not report when it has written the last byte, so a closing connection asks its socket. */
     private static final Duration POLL = Duration.ofMillis(50);
+
+    /** Akka then holds only the write in progress and the next one, so little waits outside the budget of readers. */
+    private static final Attributes UNBUFFERED = TcpAttributes.tcpWriteBufferSize(1);
 
     private enum Timer {
         POLL,
@@ -49,9 +54,11 @@ final class LingeringClose extends GraphStage<BidiShape<ByteString, ByteString, 
     private final CompletableFuture<Done> closed = new CompletableFuture<>();
     private final Socket socket;
     private final Lines lines;
+    private final IntConsumer written;
     private final Duration closeWithin;
 
-    private LingeringClose(Socket socket, Lines lines, Duration closeWithin) {
+    private LingeringClose(Socket socket, Lines lines, IntConsumer written, Duration closeWithin) {
+        this.written = written;
         this.socket = socket;
         this.lines = lines;
         this.closeWithin = closeWithin;
@@ -61,12 +68,17 @@ final class LingeringClose extends GraphStage<BidiShape<ByteString, ByteString, 
      * Returns the bytes of a connection that allows half-close. The materialized value completes at its end, and never fails.
      *
      * @param lines aborts the connection if the peer does not read its last bytes
+     * @param written is told the size of each write
      * @param closeWithin how long the peer has to close its side after the last byte
      */
     static Flow<ByteString, ByteString, CompletionStage<Done>> around(
-            Tcp.IncomingConnection connection, Socket socket, Lines lines, Duration closeWithin) {
-        LingeringClose stage = new LingeringClose(socket, lines, closeWithin);
-        return connection.flow().join(BidiFlow.fromGraph(stage)).mapMaterializedValue(nothing -> stage.closed);
+            Tcp.IncomingConnection connection, Socket socket, Lines lines, IntConsumer written, Duration closeWithin) {
+        LingeringClose stage = new LingeringClose(socket, lines, written, closeWithin);
+        return connection
+                .flow()
+                .addAttributes(UNBUFFERED)
+                .join(BidiFlow.fromGraph(stage))
+                .mapMaterializedValue(nothing -> stage.closed);
     }
 
     @Override
@@ -179,6 +191,7 @@ final class LingeringClose extends GraphStage<BidiShape<ByteString, ByteString, 
                 return;
             }
             if (unsent.nonEmpty()) {
+                written.accept(Math.min(unsent.size(), WRITE_BYTES));
                 push(toTcp, unsent.take(WRITE_BYTES));
                 unsent = unsent.drop(WRITE_BYTES);
             } else if (!isClosed(fromServer)) {

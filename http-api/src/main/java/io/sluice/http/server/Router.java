@@ -56,6 +56,7 @@ final class Router {
     private final Predicate<String> hosts;
     private final ForeignPages pages;
     private final Authenticator authenticator;
+    private final HeldAnswers answers;
     private final Function<HttpRequest, CompletionStage<Void>> discard;
 
     /**
@@ -68,6 +69,7 @@ final class Router {
             Predicate<String> hosts,
             ForeignPages pages,
             Authenticator authenticator,
+            HeldAnswers answers,
             Function<HttpRequest, CompletionStage<Void>> discard) {
         this.endpoints = List.copyOf(endpoints);
         this.hosts = hosts;
@@ -75,12 +77,16 @@ final class Router {
         this.authenticator = authenticator;
         this.metrics = metrics;
         this.refusals = new RefusedResponses(this.endpoints, metrics.log);
+        this.answers = answers;
         this.discard = discard;
     }
 
     /** Never fails. */
     CompletionStage<HttpResponse> handle(Peer peer, HttpRequest request) {
-        return answer(request, document(request), () -> route(peer, request))
+        return answer(
+                        request,
+                        document(request),
+                        () -> route(peer, request).thenApply(done -> answers.hold(peer, request, done)))
                 .thenApply(done -> pages.allow(request, EventSources.keep(request, counted(request, done))));
     }
 

@@ -8,8 +8,6 @@ import akka.io.Inet;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.sluice.http.socket.SocketOptions;
-import java.net.Socket;
-import java.net.SocketException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,9 +27,9 @@ final class ServerConfig {
     /** @param system configuration of the actor system, for all that is not said here */
     static ServerSettings of(HttpLimits limits, SocketOptions sockets, Config system) {
         Map<String, Object> values = new HashMap<>();
-        // What has become a WebSocket is a connection still.
-        values.put("max-connections", (int) Math.min(
-                Integer.MAX_VALUE, (long) limits.connectionsMax() + sockets.maxConnections() + REFUSED_AT_ONCE));
+        // What has become a WebSocket or a stream is a connection still.
+        long connections = (long) limits.connectionsMax() + sockets.maxConnections() + limits.streamsMax();
+        values.put("max-connections", Math.clamp(connections + REFUSED_AT_ONCE, 0, Integer.MAX_VALUE));
         values.put("backlog", BACKLOG);
         // Each endpoint has its own bound, and says what was not done in time; a long poll is no slow request.
         values.put("request-timeout", "infinite");
@@ -48,27 +46,6 @@ final class ServerConfig {
         ServerSettings settings = ServerSettings.create(
                 ConfigFactory.parseMap(values).atPath("akka.http.server").withFallback(system));
         return settings.withParserSettings(settings.getParserSettings().withCustomMediaTypes(JSON))
-                .withSocketOptions(
-                        limits.sendBufferBytes() < 0
-                                ? List.<Inet.SocketOption>of()
-                                : List.<Inet.SocketOption>of(new SendBuffer(limits.sendBufferBytes())));
-    }
-
-    /** Left to itself, Linux grows the buffer of a client that does not read to 4 MB. */
-    private static final class SendBuffer extends Inet.AbstractSocketOption {
-        private final int bytes;
-
-        SendBuffer(int bytes) {
-            this.bytes = bytes;
-        }
-
-        @Override
-        public void afterConnect(Socket socket) {
-            try {
-                socket.setSendBufferSize(bytes);
-            } catch (SocketException closed) {
-                // The first read reports it. After an exception here, Akka would accept no further connection.
-            }
-        }
+                .withSocketOptions(List.<Inet.SocketOption>of(new SendBuffer(limits.sendBufferBytes())));
     }
 }

@@ -34,7 +34,7 @@ public record SocketOptions(
         Set<String> allowedOrigins,
         Duration grace) {
     public static final SocketOptions DEFAULTS = new SocketOptions(
-            10_000,
+            20_000,
             Integer.MAX_VALUE,
             100,
             64 << 10,

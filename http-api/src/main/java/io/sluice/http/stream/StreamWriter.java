@@ -68,8 +68,12 @@ final class StreamWriter {
         return Positions.of(offsets).ofTopics(topicIds);
     }
 
-    /** Whether records may go without an id. The stream then needs {@link #pendingId} when it pauses. */
-    boolean skipsIds() {
+    /** Whether records have gone without an id. The stream then needs {@link #pendingId} when it pauses. */
+    boolean owesId() {
+        return skipsIds() && withoutId > 0;
+    }
+
+    private boolean skipsIds() {
         return format == StreamFormat.EVENTS && offsets.size() > FEW_PARTITIONS;
     }
 

@@ -15,6 +15,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -127,6 +128,56 @@ class HttpServerIT {
                     .untilAsserted(() ->
                             assertThat(web.get("/health/live").statusCode()).isEqualTo(200));
         }
+    }
+
+    @Test
+    void streamsTakeNoPlaceAmongTheConnectionsButCountForTheirAddress() throws Exception {
+        var limits = Map.of("sluice.http.connections.max", "2", "sluice.http.connections.per.address.max", "4");
+        try (Web web = Web.start(data, limits)) {
+            Web.json(web.send("POST", "/v1/topics", "{\"name\":\"t\",\"partitions\":1}"), 201);
+            List<Socket> sockets = new ArrayList<>();
+            List<String> statuses = new ArrayList<>();
+
+            for (int i = 0; i < 4; i++) {
+                sockets.add(ask(web, "/v1/topics/t/stream HTTP/1.1"));
+                statuses.add(new String(sockets.getLast().getInputStream().readNBytes(12), StandardCharsets.UTF_8));
+            }
+
+            assertThat(statuses).containsExactly("HTTP/1.1 200", "HTTP/1.1 200", "HTTP/1.1 200", "HTTP/1.1 503");
+            for (Socket socket : sockets) {
+                socket.close();
+            }
+            Awaitility.await()
+                    .until(() -> web.metric("sluice.http.connections") == 1 && web.metric("sluice.subscriptions") == 0);
+        }
+    }
+
+    @Test
+    void aStreamIsChunkedOnlyForHttp11() throws Exception {
+        try (Web web = Web.start(data, Map.of())) {
+            Web.json(web.send("POST", "/v1/topics", "{\"name\":\"t\",\"partitions\":1}"), 201);
+            Web.json(web.send("POST", "/v1/topics/t/records", "[{\"value\":\"v\"}]"), 200);
+
+            try (Socket current = ask(web, "/v1/topics/t/stream?from=earliest&limit=1 HTTP/1.1");
+                    Socket old = ask(web, "/v1/topics/t/stream?from=earliest&limit=1 HTTP/1.0")) {
+                assertThat(current.getInputStream().readAllBytes())
+                        .asString()
+                        .contains("Transfer-Encoding: chunked")
+                        .endsWith("\"value\":\"v\"}\n\n\r\n0\r\n\r\n");
+                assertThat(old.getInputStream().readAllBytes())
+                        .asString()
+                        .doesNotContain("Transfer-Encoding")
+                        .contains("\r\n\r\nretry: 500")
+                        .endsWith("\"value\":\"v\"}\n\n");
+            }
+        }
+    }
+
+    private static Socket ask(Web web, String target) throws Exception {
+        Socket socket = connect(web);
+        socket.getOutputStream()
+                .write(("GET " + target + "\r\nHost: localhost\r\n\r\n").getBytes(StandardCharsets.UTF_8));
+        return socket;
     }
 
     @Test

@@ -10,6 +10,7 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.headers.RawHeader;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.actors.subscription.SubscriptionEngine;
 import io.sluice.cluster.security.RefusalLog;
 import io.sluice.http.auth.OriginRule;
 import io.sluice.http.route.Answers;
@@ -69,6 +70,7 @@ class RouterTest {
             host -> !"evil.example".equals(host),
             new ForeignPages(new OriginRule(List.of("https://app.example"), List::of)),
             (endpoint, exchange) -> CompletableFuture.completedFuture(new OpenCaller()),
+            new HeldAnswers(SubscriptionEngine.ofNothing().memory().answers()),
             request -> CompletableFuture.completedFuture(null));
 
     private HttpResponse handle(HttpRequest request) {

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.channels.SocketChannel;
 import java.util.Map;
+import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
 
 class ServerConfigTest {
@@ -31,8 +32,27 @@ class ServerConfigTest {
     }
 
     @Test
-    void minusOneLeavesTheSendBufferToTheKernel() {
-        assertThat(options("-1")).isEmpty();
+    void minusOneLeavesTheSendBufferToTheKernel() throws IOException {
+        try (SocketChannel channel = SocketChannel.open()) {
+            int kernels = channel.socket().getSendBufferSize();
+
+            options("-1").forEach(option -> option.afterConnect(channel.socket()));
+
+            assertThat(channel.socket().getSendBufferSize()).isEqualTo(kernels);
+        }
+    }
+
+    @Test
+    void aSmallSendBufferGrowsWhenItsClientHasTakenMuch() throws IOException {
+        try (SocketChannel channel = SocketChannel.open()) {
+            IntConsumer written = new SendBuffer(100_000).startSmall(channel.socket());
+            written.accept(200_000);
+            assertThat(channel.socket().getSendBufferSize()).isLessThanOrEqualTo(32 << 10);
+
+            written.accept(200_000);
+
+            assertThat(channel.socket().getSendBufferSize()).isBetween(100_000, 200_000);
+        }
     }
 
     /** After an exception, Akka would accept no further connection. */

@@ -68,7 +68,8 @@ class TcpIT {
                         SYSTEM,
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         ServerSettings.create(SYSTEM).withMaxConnections(connectionsMax),
-                        (connection, socket) -> LingeringClose.around(connection, socket, lines, closeWithin)
+                        (connection, socket) -> LingeringClose.around(
+                                        connection, socket, lines, size -> {}, closeWithin)
                                 .join(server)
                                 .run(SYSTEM))
                 .toCompletableFuture()
@@ -222,7 +223,7 @@ class TcpIT {
                         ServerSettings.create(SYSTEM).withSocketOptions(List.of(TcpSO.sendBufferSize(1024))),
                         (connection, socket) -> {
                             accepted.complete(socket);
-                            return LingeringClose.around(connection, socket, lines, closeWithin)
+                            return LingeringClose.around(connection, socket, lines, size -> {}, closeWithin)
                                     .join(Flow.of(ByteString.class)
                                             .fold(ByteString.fromArray(LARGE, 0, 60_000), ByteString::concat))
                                     .run(SYSTEM);

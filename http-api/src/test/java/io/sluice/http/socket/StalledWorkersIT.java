@@ -52,18 +52,18 @@ class StalledWorkersIT {
 
         // When
         stall(overWebSocket, "mixed", 3);
-        await().until(() -> web.metric("sluice.queue.memory.bytes") >= JOB_BYTES);
+        await().until(() -> web.metric("sluice.subscription.memory.bytes") >= JOB_BYTES);
         for (int i = 1; i < WORKERS; i++) {
             stall(overWebSocket, "large", 1);
         }
 
         // Then
         await().until(() -> web.metric("sluice.queue.workers") == WORKERS
-                && web.metric("sluice.queue.memory.bytes") >= 2 * JOB_BYTES);
+                && web.metric("sluice.subscription.memory.bytes") >= 2 * JOB_BYTES);
         assertThat(lease("small").findValuesAsText("value")).containsExactly("job");
         await().until(() -> {
-            assertThat(web.metric("sluice.queue.memory.bytes")).isLessThan(3 * JOB_BYTES);
-            return web.metric("sluice.queue.evicted") > 0;
+            assertThat(web.metric("sluice.subscription.memory.bytes")).isLessThan(3 * JOB_BYTES);
+            return web.metric("sluice.subscription.memory.evicted") > 0;
         });
         for (Socket socket : stalled.subList(2, WORKERS)) {
             socket.close();
@@ -81,7 +81,7 @@ class StalledWorkersIT {
         assertThat(counts.values()).containsExactly(2, overWebSocket ? 1 : 2, 1);
         stalled.get(0).close();
         stalled.get(1).close();
-        await().until(() -> web.metric("sluice.queue.memory.bytes") == 0);
+        await().until(() -> web.metric("sluice.subscription.memory.bytes") == 0);
     }
 
     private void queue(String name, int jobs, String value) throws Exception {

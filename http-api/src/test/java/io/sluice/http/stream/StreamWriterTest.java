@@ -85,10 +85,10 @@ class StreamWriterTest {
                 .toList();
 
         List<ByteString> pieces = new ArrayList<>();
-        RecordPieces.of(new SubscriptionEvent.Records("orders", 7, records, 1_005), true)
+        RecordPieces.of(new SubscriptionEvent.Records("orders", 7, records, 1_005))
                 .forEach(piece -> pieces.add(wide.write(piece)));
 
-        assertThat(pieces).allMatch(piece -> piece.size() < 20_000);
+        assertThat(pieces).allMatch(piece -> piece.size() < 40_000);
         assertThat(pieces.stream().mapToInt(ByteString::size).sum()).isLessThan(200 * records.size());
         assertThat(wide.pendingId().utf8String()).contains("event: progress", ",7=1005,");
         assertThat(wide.pendingId().isEmpty()).isTrue();

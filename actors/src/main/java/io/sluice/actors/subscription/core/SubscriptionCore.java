@@ -36,6 +36,9 @@ public final class SubscriptionCore {
         void moved(int partition, long nextOffset);
     }
 
+    /** So much of a large batch is kept while the node is short of memory. It about fills the buffers of a socket. */
+    private static final int HEAD_BYTES = 64 << 10;
+
     private final List<PartitionQueue> partitions = new ArrayList<>();
     private final CoreSettings settings;
     private final RecordFilter filter;
@@ -50,6 +53,7 @@ public final class SubscriptionCore {
     private boolean full;
     private boolean readsAhead = true;
     private boolean readsBacklog = true;
+    private boolean keepsWholeBatches = true;
 
     /** Bytes read since the last pull that were not delivered. */
     private long scanned;
@@ -86,15 +90,17 @@ public final class SubscriptionCore {
         partitions.forEach(PartitionQueue::clear);
     }
 
-    /** Gives back the records that wait. They are read again once the subscriber asks. */
-    public void shed() {
-        if (buffered > 0) {
-            meters.shed.increment();
-            partitions.stream()
-                    .filter(partition -> partition.bytes() > 0)
-                    .forEach(partition -> move(partition, partition.delivered()));
-            scanned = settings.bufferBytes();
+    /** Gives back the records that wait, and returns their partitions. They are read again once the subscriber asks. */
+    public List<PartitionName> shed() {
+        if (buffered == 0) {
+            return List.of();
         }
+        meters.shed.increment();
+        List<PartitionQueue> holders =
+                partitions.stream().filter(partition -> partition.bytes() > 0).toList();
+        holders.forEach(partition -> move(partition, partition.delivered()));
+        scanned = settings.bufferBytes();
+        return holders.stream().map(partition -> partition.name).toList();
     }
 
     /**
@@ -102,8 +108,10 @@ public final class SubscriptionCore {
      *
      * @param ahead whether it may read before the subscriber asks
      * @param backlog whether it may read partitions that are not live
+     * @param whole whether it may keep large batches of these, and not only a copy of their first records
      */
-    public void allow(boolean ahead, boolean backlog) {
+    public void allow(boolean ahead, boolean backlog, boolean whole) {
+        keepsWholeBatches = whole;
         readsAhead = ahead;
         readsBacklog = backlog;
     }
@@ -349,7 +357,7 @@ public final class SubscriptionCore {
         }
     }
 
-    /** @return false if there is no room */
+    /** @return false if there is no room for all of it */
     private boolean take(PartitionQueue partition, DecodedBatch batch) {
         if (batch.compactedBelow() > partition.readAt && filter instanceof IndexedFilter indexed) {
             indexed.compacted(partition.name, batch.compactedBelow());
@@ -361,6 +369,15 @@ public final class SubscriptionCore {
             scanned += size;
             return true;
         }
+        if (!keepsWholeBatches && !partition.live && size > 2 * HEAD_BYTES) {
+            DecodedBatch head = batch.head(matching, HEAD_BYTES);
+            return add(partition, head, head.records()) && head.nextOffset() == batch.nextOffset();
+        }
+        return add(partition, batch, matching);
+    }
+
+    private boolean add(PartitionQueue partition, DecodedBatch batch, List<Record> matching) {
+        int size = batch.sizeInBytes();
         partition.batchBytes = size;
         boolean alone = buffered == 0 && reserved == 0;
         if (!alone && buffered + reserved + size > settings.bufferBytes()) {

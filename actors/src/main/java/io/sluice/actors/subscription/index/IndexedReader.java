@@ -169,7 +169,7 @@ public final class IndexedReader implements PartitionReader {
         attachAtNanos = scanners.nanoTime() + RETRY_NANOS;
     }
 
-    private void leave() {
+    void leave() {
         if (member != null) {
             member.leave();
             member = null;

@@ -40,6 +40,14 @@ public final class IndexedSubscriber {
         return reader;
     }
 
+    /** Gives back what the index has queued for a partition that will be read from the log again. */
+    public void leave(PartitionName name) {
+        IndexedReader reader = readers.get(name);
+        if (reader != null) {
+            reader.leave();
+        }
+    }
+
     /** The positions, moved past offsets that are known to have no record for the subscriber. Any thread may call this. */
     public Positions advance(Positions positions) {
         if (readers.isEmpty()) {

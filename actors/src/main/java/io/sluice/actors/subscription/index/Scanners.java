@@ -11,6 +11,8 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /**
  * The indexes of a node: one for each replica and field that subscribers ask for. Each has its own scanner, so a field that only one client uses
@@ -32,19 +34,26 @@ public final class Scanners {
 
     private final Map<Key, SubscriberIndex> indexes = new ConcurrentHashMap<>();
     private final MemoryBudget entries;
+    private final AtomicLong queuedBytes = new AtomicLong();
+    private final LongSupplier maxQueuedBytes;
     private final Timing timing;
     private final SubscriptionMeters meters;
 
-    /** @param maxEntryBytes memory of the values and followed keys of all indexes */
-    public Scanners(long maxEntryBytes, Timing timing, SubscriptionMeters meters) {
+    /**
+     * @param maxEntryBytes memory of the values and followed keys of all indexes
+     * @param maxQueuedBytes memory of the records that wait in all indexes
+     */
+    public Scanners(long maxEntryBytes, LongSupplier maxQueuedBytes, Timing timing, SubscriptionMeters meters) {
         this.entries = new MemoryBudget(maxEntryBytes, meters.indexBytes);
+        this.maxQueuedBytes = maxQueuedBytes;
         this.timing = timing;
         this.meters = meters;
     }
 
-    /** @param maxQueuedBytes memory of the records that wait for it in all indexes */
-    public IndexedSubscriber subscriber(RecordFilter filter, int maxQueuedBytes) {
-        return new IndexedSubscriber(this, filter, new MemoryBudget(maxQueuedBytes, meters.indexBytes));
+    /** @param maxBytes memory of the records that wait for it in all indexes */
+    public IndexedSubscriber subscriber(RecordFilter filter, int maxBytes) {
+        return new IndexedSubscriber(
+                this, filter, new MemoryBudget(maxBytes, meters.indexBytes, queuedBytes, maxQueuedBytes));
     }
 
     /** Null if there is no room. */

@@ -10,6 +10,7 @@ import akka.stream.stage.AbstractGraphStageWithMaterializedValue;
 import akka.stream.stage.GraphStageLogic;
 import io.sluice.actors.subscription.PartitionName;
 import io.sluice.actors.subscription.RangeReader;
+import io.sluice.actors.subscription.ReaderMemory;
 import io.sluice.actors.subscription.RecordDecoder;
 import io.sluice.actors.subscription.StartPosition;
 import io.sluice.actors.subscription.SubscriptionControl;
@@ -49,6 +50,11 @@ public final class SnapshotSubscriptions implements Subscriptions {
     @Override
     public Subscriptions internal() {
         return new SnapshotSubscriptions(log.internal(), decoder, tables);
+    }
+
+    @Override
+    public ReaderMemory memory() {
+        return log.memory();
     }
 
     @Override

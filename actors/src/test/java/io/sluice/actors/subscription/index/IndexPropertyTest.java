@@ -43,7 +43,8 @@ class IndexPropertyTest {
         Random random = new Random(seed);
         SimulatedLog log = new SimulatedLog(random);
         SubscriptionMeters meters = new SubscriptionMeters();
-        Scanners scanners = new Scanners(random.nextInt(4) == 0 ? 1_000 : 1 << 20, log, meters);
+        long queuedBytes = random.nextInt(4) == 0 ? 2_000 : Long.MAX_VALUE;
+        Scanners scanners = new Scanners(random.nextInt(4) == 0 ? 1_000 : 1 << 20, () -> queuedBytes, log, meters);
         boolean decoded = random.nextBoolean();
         int count = random.nextInt(20) == 0 ? 2 * SubscriberIndex.MAX_PROMPT_MEMBERS : 1 + random.nextInt(6);
         List<Page> pages = IntStream.range(0, count)

@@ -2,12 +2,12 @@
 package io.sluice.cluster.share.queue;
 
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.actors.share.ShareAccess;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.share.ShareResponse;
+import io.sluice.actors.subscription.ReaderMemory;
 import io.sluice.actors.subscription.RecordDecoder;
 import io.sluice.actors.subscription.SubscriptionException;
 import io.sluice.cluster.Node;
@@ -46,14 +46,13 @@ public final class Queues {
     final Node node;
     final ShareAccess shares;
     final Timers timers;
-    final WorkerMemory memory;
+    final ReaderMemory memory;
     private final Map<String, SharedMember> members = new ConcurrentHashMap<>();
     private final AtomicInteger workers = new AtomicInteger();
     private final Counter refused;
 
-    /** @param readerBytes the budget of the node's readers, of which the workers get an eighth */
-    public Queues(Node node, ShareAccess shares, MeterRegistry meters, Timers timers, long readerBytes) {
-        this.memory = new WorkerMemory(readerBytes / 8, timers);
+    public Queues(Node node, ShareAccess shares, MeterRegistry meters, Timers timers) {
+        this.memory = node.subscriptions().memory();
         this.node = node;
         this.shares = shares;
         this.timers = timers;
@@ -62,12 +61,6 @@ public final class Queues {
                 .register(meters);
         Gauge.builder("sluice.queue.workers", workers, AtomicInteger::get)
                 .description("queue subscriptions, streams and waiting leases")
-                .register(meters);
-        Gauge.builder("sluice.queue.memory.bytes", memory, WorkerMemory::used)
-                .description("records that wait for the sockets of workers")
-                .register(meters);
-        FunctionCounter.builder("sluice.queue.evicted", memory, WorkerMemory::evicted)
-                .description("stalled workers that were disconnected because others needed their memory")
                 .register(meters);
         refused = Counter.builder("sluice.queue.refused")
                 .description("workers refused because a limit was reached")
@@ -85,10 +78,11 @@ public final class Queues {
         List<TopicInfo> known = topics.stream().distinct().map(this::topic).toList();
         synchronized (this) {
             requireRoom(workers.get(), MAX_WORKERS, "workers");
+            if (!members.containsKey(group)) {
+                requireRoom(members.size(), MAX_GROUPS, "share groups");
+            }
+            memory.admit(ReaderMemory.READER_BYTES);
             while (true) {
-                if (!members.containsKey(group)) {
-                    requireRoom(members.size(), MAX_GROUPS, "share groups");
-                }
                 SharedMember member = members.computeIfAbsent(group, id -> new SharedMember(this, id));
                 SharedMember.Registration registration = member.register(known);
                 if (registration != null) {
@@ -187,6 +181,7 @@ public final class Queues {
 
     void workerLeft() {
         workers.decrementAndGet();
+        memory.leave(ReaderMemory.READER_BYTES);
     }
 
     void retired(SharedMember member) {

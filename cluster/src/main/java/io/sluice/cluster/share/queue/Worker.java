@@ -6,6 +6,7 @@ import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.share.ShareResponse;
 import io.sluice.actors.share.core.Holdings;
+import io.sluice.actors.subscription.AnswerMemory;
 import io.sluice.actors.subscription.RecordDecoder;
 import io.sluice.actors.subscription.SubscriptionException;
 import io.sluice.cluster.security.UserText;
@@ -43,7 +44,11 @@ public final class Worker {
     private final Set<ShareKey> partitions = ConcurrentHashMap.newKeySet();
     final Holdings holdings;
     private final CompletableFuture<Void> evicted = new CompletableFuture<>();
-    private final WorkerMemory.Share memory;
+    private final AnswerMemory.Hold memory;
+
+    /** A worker that has acknowledged a record is preferred when memory is short. */
+    private volatile boolean proven;
+
     private PendingFetch fetch;
     private long starvedUntilMs;
 
@@ -74,7 +79,7 @@ public final class Worker {
             RecordDecoder decoder) {
         this.queues = queues;
         this.holdings = new Holdings(queues.timers::nowMs);
-        this.memory = queues.memory.new Share(this::evict);
+        this.memory = queues.memory.answers().new Hold(() -> queues.timers.execute(this::evict));
         this.starvedUntilMs = queues.timers.nowMs();
         this.member = member;
         this.registration = registration;
@@ -156,7 +161,7 @@ public final class Worker {
         }
         unsent = granted;
         MemberTopic.Partition partition = granted.partition();
-        var locked = new LockedRecords(granted.acquired().ranges(), autoAccept, memory::take);
+        var locked = new LockedRecords(granted.acquired().ranges(), autoAccept, bytes -> memory.tryTake(bytes, proven));
         return fill(locked, partition)
                 .thenCompose(nothing -> settle(locked, partition))
                 .thenApply(deliverable -> deliverable && !locked.records.isEmpty()
@@ -288,7 +293,7 @@ public final class Worker {
 
     /** The records of an acknowledgement have their outcome. Call this if it was not sent with {@link #acknowledge}. */
     public void acknowledged(ShareKey key, Ack ack) {
-        memory.prove();
+        proven = true;
         holdings.acknowledged(key, ack.ranges());
         unpark();
     }

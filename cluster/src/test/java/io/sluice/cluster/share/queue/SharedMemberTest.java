@@ -67,7 +67,7 @@ class SharedMemberTest implements Timers {
         var refused = new ShareResponse.Acquired(
                 ErrorCode.KAFKA_STORAGE_ERROR, "a limit is reached", 0, List.of(), Suspect.NONE);
         ShareAccess shares = stub(ShareAccess.class, Map.of("ask", CompletableFuture.completedFuture(refused)));
-        SharedMember member = new SharedMember(new Queues(node, shares, new SimpleMeterRegistry(), this, 1 << 20), "g");
+        SharedMember member = new SharedMember(new Queues(node, shares, new SimpleMeterRegistry(), this), "g");
 
         var started = member.register(List.of(topic)).topics().get(0).started;
         while (!tasks.isEmpty() && nowMs < 60_000) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.client;
 
+import io.sluice.actors.subscription.ReaderMemory;
 import io.sluice.mqtt.MqttLimits;
 import io.sluice.mqtt.MqttMetrics;
 import io.sluice.mqtt.deliver.Delivery;
@@ -28,6 +29,7 @@ public record NodeParts(
         SessionAccess sessions,
         MqttLimits limits,
         MqttMetrics metrics,
+        ReaderMemory memory,
         Executor thread,
         InstantSource clock,
         Supplier<UUID> producerIds)

@@ -42,9 +42,6 @@ public final class Connections {
     /** The channel of a bridge has this attribute. */
     public static final AttributeKey<Boolean> BRIDGE = AttributeKey.valueOf("sluice.mqtt.bridge");
 
-    /** Connections may wait with this many bytes for their sockets, beyond a small buffer each. */
-    static final long OUTPUT_BYTES_MAX = 64 << 20;
-
     static final Reason SHUTTING_DOWN = new Reason(Reason.SERVER_SHUTTING_DOWN, "The node is stopping.");
 
     private static final Logger LOG = LoggerFactory.getLogger(Connections.class);
@@ -106,7 +103,15 @@ public final class Connections {
             }
         };
         NodeParts own = new NodeParts(
-                parts.feed(), parts.publisher(), parts.relay(), limits, metrics, thread, clock, UUID::randomUUID);
+                parts.feed(),
+                parts.publisher(),
+                parts.relay(),
+                limits,
+                metrics,
+                node.subscriptions().memory(),
+                thread,
+                clock,
+                UUID::randomUUID);
         return new LoopConnections(loop, own, steadyClock, parts.relay().self());
     }
 

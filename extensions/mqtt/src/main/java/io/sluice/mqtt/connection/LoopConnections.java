@@ -2,6 +2,7 @@
 package io.sluice.mqtt.connection;
 
 import io.netty.channel.EventLoop;
+import io.sluice.actors.subscription.ReaderMemory;
 import io.sluice.mqtt.client.NodeParts;
 import io.sluice.mqtt.message.Reason;
 import io.sluice.mqtt.session.Clients;
@@ -70,17 +71,18 @@ final class LoopConnections {
         return System.nanoTime() - timingSinceNanos;
     }
 
+    /** Whether further packets may wait for full sockets, beyond a small buffer for each. */
+    boolean hasMemory() {
+        return parts.metrics().outputBytes.get() < parts.memory().limit(ReaderMemory.Share.PACKETS);
+    }
+
     void awaitMemory(Connection connection) {
         waitingForMemory.add(connection);
     }
 
     /** Memory that another thread frees is noticed at the next tick. */
     void memoryFreed() {
-        for (int left = waitingForMemory.size();
-                left > 0
-                        && !waitingForMemory.isEmpty()
-                        && parts.metrics().outputBytes.get() < Connections.OUTPUT_BYTES_MAX;
-                left--) {
+        for (int left = waitingForMemory.size(); left > 0 && !waitingForMemory.isEmpty() && hasMemory(); left--) {
             waitingForMemory.remove().onMemoryFreed();
         }
     }

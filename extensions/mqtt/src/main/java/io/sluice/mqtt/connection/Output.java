@@ -2,8 +2,10 @@
 package io.sluice.mqtt.connection;
 
 import io.netty.channel.Channel;
+import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.codec.mqtt.MqttMessage;
 import io.netty.handler.codec.mqtt.MqttMessageType;
+import io.sluice.actors.subscription.ReaderMemory;
 import io.sluice.cluster.quota.QuotaType;
 import io.sluice.mqtt.MqttMetrics;
 import io.sluice.mqtt.client.Replies;
@@ -21,6 +23,9 @@ final class Output implements Replies {
 
     /** How long a full socket may hold memory while the node has none left. */
     private static final int STALLED_TICKS_MAX = 5;
+
+    private static final WriteBufferWaterMark SMALL_BUFFER =
+            new WriteBufferWaterMark(ReaderMemory.SMALL_BYTES / 2, ReaderMemory.SMALL_BYTES);
 
     private final Connection connection;
     private final Channel channel;
@@ -41,6 +46,8 @@ final class Output implements Replies {
         this.channel = channel;
         this.terms = terms;
         this.packets = new Packets(terms);
+        // Netty's default would let each stalled client keep 64 KiB outside the budget.
+        channel.config().setWriteBufferWaterMark(SMALL_BUFFER);
     }
 
     boolean isAccepted() {
@@ -121,7 +128,7 @@ final class Output implements Replies {
             return false;
         }
         MqttMetrics metrics = connection.node.metrics;
-        if (size >= channel.bytesBeforeUnwritable() && metrics.outputBytes.get() >= Connections.OUTPUT_BYTES_MAX) {
+        if (size >= channel.bytesBeforeUnwritable() && !connection.loop.hasMemory()) {
             metrics.reached(MqttMetrics.Limit.OUTPUT_MEMORY);
             waitsForMemory = true;
             connection.loop.awaitMemory(connection);
@@ -182,9 +189,7 @@ final class Output implements Replies {
 
     /** Called at each tick. Whether the client holds memory that others need. */
     boolean hasStalled() {
-        return charged > 0
-                && ++stalledTicks > STALLED_TICKS_MAX
-                && connection.node.metrics.outputBytes.get() >= Connections.OUTPUT_BYTES_MAX;
+        return charged > 0 && ++stalledTicks > STALLED_TICKS_MAX && !connection.loop.hasMemory();
     }
 
     @Override

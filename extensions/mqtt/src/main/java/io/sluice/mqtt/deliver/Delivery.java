@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.deliver;
 
+import io.sluice.actors.subscription.ReaderMemory;
 import io.sluice.mqtt.MqttMetrics;
 import io.sluice.mqtt.feed.MessageLog;
 import io.sluice.mqtt.feed.PartitionId;
@@ -28,9 +29,6 @@ public final class Delivery {
     /** Then the other connections of the thread get their turn. */
     private static final int STEPS_MAX = 1_000;
 
-    /** Above this on a node, a connection keeps only the offsets of the messages that it can't send at once. */
-    static final long NODE_HELD_BYTES_MAX = 32 << 20;
-
     /** What a delivery needs of its node. */
     public interface Surroundings {
         MessageLog feed();
@@ -41,6 +39,8 @@ public final class Delivery {
         InstantSource clock();
 
         MqttMetrics metrics();
+
+        ReaderMemory memory();
     }
 
     private record Member(String name, SharedSubscription group) {}
@@ -187,7 +187,9 @@ public final class Delivery {
             }
         }
         sending = false;
-        if (backlog.heldBytes() > 0 && node.metrics().heldBytes.get() > NODE_HELD_BYTES_MAX) {
+        // Above its share of the memory, a node keeps only the offsets of the messages that it can't send at once.
+        if (backlog.heldBytes() > 0
+                && node.metrics().heldBytes.get() > node.memory().limit(ReaderMemory.Share.MESSAGES)) {
             backlog.release();
         }
         count();

@@ -3,6 +3,7 @@ package io.sluice.mqtt.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.actors.subscription.SubscriptionEngine;
 import io.sluice.mqtt.MqttLimits;
 import io.sluice.mqtt.MqttMetrics;
 import io.sluice.mqtt.feed.Feed;
@@ -96,6 +97,7 @@ class ClientSessionTest {
                         request instanceof SessionRequest.Connect ? CompletableFuture.completedFuture(accepted) : saved,
                 new MqttLimits(100, 100, 10_000, 1 << 20, 64, 100, 3_600, 0, 0, 0),
                 new MqttMetrics((partition, records) -> {}),
+                SubscriptionEngine.ofNothing().memory(),
                 tasks::add,
                 () -> Instant.EPOCH,
                 () -> new UUID(0, 1));

@@ -19,6 +19,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.handler.codec.mqtt.MqttDecoder;
 import io.netty.handler.codec.mqtt.MqttEncoder;
+import io.sluice.actors.subscription.ReaderMemory;
 import io.sluice.cluster.SluiceNode;
 import io.sluice.cluster.net.Transport;
 import io.sluice.cluster.quota.QuotaChange;
@@ -146,7 +147,7 @@ class OutputIT {
                 .functionCounter();
         office.publish(message("first", LARGE).qos(1));
         await().until(() -> memory.get() > LARGE.length);
-        long others = Connections.OUTPUT_BYTES_MAX - LARGE.length;
+        long others = connections.node.subscriptions().memory().limit(ReaderMemory.Share.PACKETS) - LARGE.length;
 
         try (LogLines log = new LogLines(RefusalLog.class.getName())) {
             // When

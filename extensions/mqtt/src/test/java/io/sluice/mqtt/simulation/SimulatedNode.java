@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.simulation;
 
+import io.sluice.actors.subscription.SubscriptionEngine;
 import io.sluice.log.ErrorCode;
 import io.sluice.mqtt.MqttLimits;
 import io.sluice.mqtt.client.NodeParts;
@@ -75,6 +76,7 @@ final class SimulatedNode implements Feed, Publisher, RequestRepeater.Transport 
                 new RequestRepeater(this, () -> Instant.ofEpochMilli(time.nowMs + skippedMs)),
                 LIMITS,
                 world.metrics,
+                SubscriptionEngine.ofNothing().memory(),
                 this::run,
                 () -> Instant.ofEpochMilli(timeOfDayMs()),
                 () -> new UUID(0, world.nextId()));

@@ -40,8 +40,6 @@ record Dispatch(HttpServices http, Registry registry) {
     /** How long a registration is checked again while other requests change its subject. */
     private static final Duration CONTENTION_MAX = Duration.ofSeconds(30);
 
-    private static final int SMALL_BYTES = 64 << 10;
-
     /** A string or bytes are sent as they are, and any other result as JSON. */
     @FunctionalInterface
     interface Handler {
@@ -138,13 +136,11 @@ record Dispatch(HttpServices http, Registry registry) {
                 });
     }
 
-    private HttpResponse response(Exchange exchange, Object result) {
+    private static HttpResponse response(Exchange exchange, Object result) {
         byte[] bytes = result instanceof String text
                 ? text.getBytes(UTF_8)
                 : result instanceof byte[] json ? json : Json.bytes(result);
-        return bytes.length <= SMALL_BYTES
-                ? Answers.bytes(200, typeFor(exchange), bytes)
-                : Answers.held(typeFor(exchange), bytes, http.memory().hold(bytes.length, exchange.peer()));
+        return Answers.bytes(200, typeFor(exchange), bytes);
     }
 
     private static ContentType typeFor(Exchange exchange) {
