@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 # The ways out that are not Kafka's protocol, and the way in over HTTP; for fan-out NATS (2.9, with its WebSocket listener) in the same run.
-# Usage: bench/ways-out.sh [--what "fanout pages snapshots backlog idle slow publisher produce"] [--scale S] [--runs N] [--peers "sluice nats"] [--out DIR]
+# Usage: bench/ways-out.sh [--what "fanout pages snapshots backlog idle slow stalled publisher produce"] [--scale S] [--runs N] [--peers "sluice nats"] [--out DIR]
 #   --what   fanout: 500 WebSocket subscribers of one partition, 1,000 records/s of 100 B, 60 s; backlog: one subscriber reads 2 M x 100 B
 #            pages: 10,000 records/s over 50,000 keys, PAGES ("20 2000 10000") that follow one key each; snapshots: of one key among a million
 #            idle: 5,000 subscriptions for which nothing comes; slow: 10 MB/s to 100 readers, alone and with 900 that read nothing, 2 minutes each
+#            stalled: 10,000 readers of each of KINDS ("events websocket rest") take nothing, at a node with a heap of 512 MiB
 #            publisher: inside the JVM, against Kafka's consumer; produce: batches of 100 x 1 KiB over HTTP. Default: all
 #   --scale  multiplies subscribers, records and seconds, e.g. 0.1 for a trial (1)
 #   --runs   how often fanout and pages (A B A B), snapshots and produce (1)
@@ -15,7 +16,7 @@
 # PROFILE=1 records each with JFR, below --out: bench/hot.sh reads it. Other work on the machine spoils the times; read the server's CPU first.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-what="fanout pages snapshots backlog idle slow publisher produce" scale=1 runs=1 peers="sluice nats" out=
+what="fanout pages snapshots backlog idle slow stalled publisher produce" scale=1 runs=1 peers="sluice nats" out=
 while [ $# -gt 0 ]; do
   case $1 in
   --what) what=$2 ;;
@@ -23,7 +24,7 @@ while [ $# -gt 0 ]; do
   --runs) runs=$2 ;;
   --peers) peers=$2 ;;
   --out) out=$2 ;;
-  *) sed -n '3,15s/^# //p' "$0" >&2; exit 2 ;;
+  *) sed -n '3,16s/^# //p' "$0" >&2; exit 2 ;;
   esac
   shift 2
 done
@@ -143,6 +144,14 @@ slow() {
   done
 }
 
+stalled() {
+  local kind
+  for kind in ${KINDS:-events websocket rest}; do
+    SLUICE_JAVA_OPTS="-Xmx512m ${SLUICE_JAVA_OPTS:-}" sluice "stalled-$kind"
+    load Stalled label=sluice address="$http" kafka="$kafka" pid="$pid" kind="$kind" readers="$(n 10000)" partitions="$(n 1000)"
+  done
+}
+
 publisher() {
   stop
   LOAD_OPTS=${PROFILE:+-XX:StartFlightRecording:settings=profile,filename=$out/publisher.jfr} \
@@ -162,7 +171,7 @@ produce() {
 
 for w in $what; do
   case $w in
-  fanout | pages | snapshots | backlog | idle | slow | publisher | produce) echo "$w" >&2; "$w"; stop ;;
+  fanout | pages | snapshots | backlog | idle | slow | stalled | publisher | produce) echo "$w" >&2; "$w"; stop ;;
   *) echo "unknown: $w" >&2; exit 2 ;;
   esac
 done
