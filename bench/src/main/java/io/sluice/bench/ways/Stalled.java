@@ -13,11 +13,11 @@ import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -29,6 +29,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  * earlier run.
  */
 public final class Stalled {
+    private static final long SECOND_NS = 1_000_000_000L;
     private static final int BATCH_RECORDS = 1_000;
     private static final int RECORD_BYTES = 1_000;
     private static final int HEALTHY_RECORDS = 100_000;
@@ -73,7 +74,7 @@ public final class Stalled {
         double slowest = 0;
         while (!admitted.isDone()) {
             slowest = Math.max(slowest, read());
-            Thread.sleep(Duration.ofSeconds(2));
+            LockSupport.parkNanos(2 * SECOND_NS);
         }
         awaitRest();
         Figures figures = new Figures(options.text("label"), "stalled")
@@ -92,7 +93,6 @@ public final class Stalled {
                 .with("budget_mb", Rest.metric(options.text("address"), "sluice_subscription_memory_bytes") / 1048576)
                 .with("evicted", Rest.metric(options.text("address"), "sluice_subscription_memory_evicted_total"))
                 .print();
-        Thread.sleep(Duration.ofSeconds(options.number("linger", 0)));
     }
 
     private void fill() throws IOException, InterruptedException {
@@ -162,11 +162,11 @@ public final class Stalled {
                 "credit", ordered("records", BATCH_RECORDS));
     }
 
-    private void awaitRest() throws InterruptedException {
+    private void awaitRest() {
         double before;
         do {
             before = server.cpuSeconds();
-            Thread.sleep(Duration.ofSeconds(1));
+            LockSupport.parkNanos(SECOND_NS);
         } while (server.cpuSeconds() - before > RESTING);
     }
 

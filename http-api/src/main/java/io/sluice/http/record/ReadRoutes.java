@@ -9,6 +9,7 @@ import io.sluice.actors.subscription.AnswerMemory;
 import io.sluice.actors.subscription.ReaderMemory;
 import io.sluice.actors.subscription.RecordDecoder;
 import io.sluice.actors.subscription.SubscriptionException;
+import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.actors.subscription.TopicIds;
 import io.sluice.actors.subscription.TopicSelection;
 import io.sluice.cluster.Node;
@@ -63,7 +64,7 @@ public final class ReadRoutes implements Routes {
     private final RecordReader reader;
     private final Waits waits;
     private final MemoryBudget memory;
-    private final AnswerMemory answers;
+    private final Supplier<Subscriptions> subscriptions;
     private final SchemaRecords schemas;
     private final Executor blocking;
     private final Executor coldReads;
@@ -77,7 +78,7 @@ public final class ReadRoutes implements Routes {
         this.reader = new RecordReader(limits);
         this.waits = waits;
         this.memory = memory;
-        this.answers = node.subscriptions().memory().answers();
+        this.subscriptions = node::subscriptions;
         this.schemas = SchemaRecords.of(node, memory);
         this.blocking = blocking;
     }
@@ -232,6 +233,7 @@ public final class ReadRoutes implements Routes {
 
     /** A page is short while stalled clients hold the memory for answers. The next read goes on behind it. */
     private ReadQuery affordable(ReadQuery asked) {
+        AnswerMemory answers = subscriptions.get().memory().answers();
         return answers.hasRoom((long) JSON_FACTOR * asked.bytesMax(), false)
                 ? asked
                 : asked.upTo(asked.recordsMax(), ReaderMemory.SMALL_BYTES / JSON_FACTOR);

@@ -17,7 +17,7 @@ public record Expiry(long retentionMs) {
         return of(config.retentionMs(), config.delete(), config.logAppendTime());
     }
 
-    /** @param deletes whether {@code cleanup.policy} contains {@code delete} */
+    /** @param deletes whether the cleanup policy lets the retention delete records */
     public static Expiry of(long retentionMs, boolean deletes, boolean logAppendTime) {
         return retentionMs >= 0 && deletes && !logAppendTime ? new Expiry(retentionMs) : NEVER;
     }
