@@ -10,12 +10,16 @@ import akka.stream.stage.AbstractInOutHandler;
 import akka.stream.stage.GraphStage;
 import akka.stream.stage.GraphStageLogic;
 import akka.util.ByteString;
+import io.sluice.actors.subscription.SubscriptionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The chunked transfer coding (RFC 9112, section 7.1) for a stream that outlives the stages of Akka HTTP. A stream that
  * fails gets no last chunk, so its client knows that it is incomplete.
  */
 final class ChunkedBody extends GraphStage<FlowShape<ChunkStreamPart, ByteString>> {
+    private static final Logger LOG = LoggerFactory.getLogger(ChunkedBody.class);
     private static final ByteString LINE_END = ByteString.fromString("\r\n");
     private static final ByteString LAST_CHUNK = ByteString.fromString("0\r\n\r\n");
 
@@ -51,6 +55,15 @@ final class ChunkedBody extends GraphStage<FlowShape<ChunkStreamPart, ByteString
                         ByteString size = ByteString.fromString(Integer.toHexString(data.size()) + "\r\n");
                         push(out, size.concat(data).concat(LINE_END));
                     }
+                }
+
+                @Override
+                public void onUpstreamFailure(Throwable failure) {
+                    // An eviction is counted and logged where it is decided.
+                    if (!(failure instanceof SubscriptionException)) {
+                        LOG.error("A stream failed, so its connection is cut", failure);
+                    }
+                    failStage(failure);
                 }
 
                 @Override
