@@ -163,12 +163,16 @@ class SubscriptionEndingsIT {
                     client.send(web.request("/v1/topics/t/stream").build(), HttpResponse.BodyHandlers.ofInputStream());
             List<HttpResponse<InputStream>> streams = new ArrayList<>();
 
-            for (int i = 0; i < 17; i++) {
+            // Readers may take seven eighths of the budget, and each needs 24 KiB with its one partition.
+            int fitting = 1024 * 7 / 8 / 24;
+
+            for (int i = 0; i <= fitting; i++) {
                 streams.add(open.call());
             }
 
-            assertThat(streams.subList(0, 16)).allMatch(stream -> stream.statusCode() == 200);
-            assertThat(new String(streams.get(16).body().readAllBytes(), StandardCharsets.UTF_8))
+            assertThat(streams.subList(0, fitting)).allMatch(stream -> stream.statusCode() == 200);
+            assertThat(streams.getLast().statusCode()).isEqualTo(503);
+            assertThat(new String(streams.getLast().body().readAllBytes(), StandardCharsets.UTF_8))
                     .contains("sluice.subscription.memory.bytes");
             streams.get(0).body().close();
             await().until(() -> open.call().statusCode() == 200);

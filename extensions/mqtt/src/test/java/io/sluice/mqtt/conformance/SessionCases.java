@@ -293,12 +293,11 @@ abstract class SessionCases extends ConformanceCases {
     }
 
     @Test
-    @DisplayName("a client that asks for an endless session is told the limit")
-    void expiryLowered() {
+    @DisplayName("a client that asks for an endless session gets it")
+    void endlessSession() {
         Packet connAck = connect(V5, client(id).with(Property.SESSION_EXPIRY, 0xFFFF_FFFFL))
                 .connAck();
 
-        assertThat(connAck.number(Property.SESSION_EXPIRY))
-                .isEqualTo(Duration.ofDays(7).toSeconds());
+        assertThat(connAck.has(Property.SESSION_EXPIRY)).isFalse();
     }
 }

@@ -53,7 +53,7 @@ class StalledReadersIT {
                 .set("sluice.websocket.keepalive.ms", 200_000)
                 .start()) {
             // Given
-            base = URI.create("http://" + node.http());
+            base = URI.create(node.http());
             post("/v1/topics", "{\"name\":\"t\",\"partitions\":1}");
             String record = "{\"value\":\"" + "x".repeat(1_000) + "\"}";
             post("/v1/topics/t/records", "[" + String.join(",", Collections.nCopies(RECORDS, record)) + "]");
@@ -91,8 +91,12 @@ class StalledReadersIT {
     }
 
     private void subscribe(int offset) throws IOException {
-        String upgrade = "Upgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Version: 13\r\n"
-                + "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n";
+        String upgrade = """
+                Upgrade: websocket\r
+                Connection: Upgrade\r
+                Sec-WebSocket-Version: 13\r
+                Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r
+                """;
         String message = "{'type':'subscribe','id':'s','topics':['t'],'from':{'offsets':{'t':{'0':" + offset
                 + "}}},'credit':{'records':1000}}";
         // A text frame of less than 126 bytes has a mask of zeros here, which changes nothing.
