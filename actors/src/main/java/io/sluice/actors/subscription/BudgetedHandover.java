@@ -7,6 +7,7 @@ import io.sluice.actors.subscription.core.Handover;
 import io.sluice.actors.subscription.index.Selections;
 import io.sluice.log.batch.Record;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Bounds what one subscriber holds. The engine can't take records back, and each keeps its whole batch in memory. So once the
@@ -20,20 +21,20 @@ final class BudgetedHandover implements Handover {
     private static final long PROVEN_BYTES = 8 << 20;
 
     private final ReaderMemory memory;
-    private final BatchTally handedOver;
+    private final AtomicLong handedOver;
     private final boolean decoded;
 
-    /** The frames of one event may still be under way while the subscriber has the next. Null for a small one. */
-    private DecodedBatch last;
+    /** The frames of one event may still be under way while the subscriber has the next. 0 for a small one. */
+    private long last;
 
-    private DecodedBatch beforeLast;
+    private long beforeLast;
     private long takenBytes;
 
     /** The size of the record that has found no room; 0 if none waits. */
     private long awaitedBytes;
 
     /** @param decoded a decoder has copied the records already, and another copy would lose its outcome */
-    BudgetedHandover(ReaderMemory memory, BatchTally handedOver, boolean decoded) {
+    BudgetedHandover(ReaderMemory memory, AtomicLong handedOver, boolean decoded) {
         this.memory = memory;
         this.handedOver = handedOver;
         this.decoded = decoded;
@@ -42,8 +43,9 @@ final class BudgetedHandover implements Handover {
     @Override
     public List<Record> take(DecodedBatch batch, List<Record> records) {
         int size = batch.sizeInBytes();
-        if (size <= SMALL_BYTES || handedOver.has(batch) || memory.mayHandOver(size, share())) {
-            hold(size <= SMALL_BYTES ? null : batch, size);
+        // Subscribers may share the batch, but each can have an encoding of its own, so it counts for each of them.
+        if (size <= SMALL_BYTES || memory.mayHandOver(size, share())) {
+            hold(size);
             return records;
         }
         long first = DecodedBatch.sizeOf(records.get(0));
@@ -61,8 +63,7 @@ final class BudgetedHandover implements Handover {
         List<Record> piece = records.subList(0, DecodedBatch.fitting(records, pieceBytes)).stream()
                 .map(record -> decoded ? record : Selections.copy(record))
                 .toList();
-        long bytes = piece.stream().mapToLong(DecodedBatch::sizeOf).sum();
-        hold(bytes <= SMALL_BYTES ? null : new DecodedBatch(0, 1, List.of(), (int) bytes), bytes);
+        hold(piece.stream().mapToLong(DecodedBatch::sizeOf).sum());
         return piece;
     }
 
@@ -76,27 +77,25 @@ final class BudgetedHandover implements Handover {
 
     /** Whether the next record is large and has no room. One that is larger than its whole share passes when nothing else does. */
     boolean isWaiting() {
-        return awaitedBytes > 0 && handedOver.bytes() > 0 && !memory.mayHandOver(awaitedBytes, share() + 1);
+        return awaitedBytes > 0 && handedOver.get() > 0 && !memory.mayHandOver(awaitedBytes, share() + 1);
     }
 
     boolean holdsAny() {
-        return last != null || beforeLast != null;
+        return last + beforeLast > 0;
     }
 
     void release() {
-        hold(null, 0);
-        hold(null, 0);
+        hold(0);
+        hold(0);
     }
 
-    private void hold(DecodedBatch batch, long bytes) {
-        if (batch != null) {
-            handedOver.add(batch);
-        }
-        if (beforeLast != null) {
-            handedOver.remove(beforeLast);
+    private void hold(long bytes) {
+        long counted = bytes > SMALL_BYTES ? bytes : 0;
+        if (counted != beforeLast) {
+            handedOver.addAndGet(counted - beforeLast);
         }
         beforeLast = last;
-        last = batch;
+        last = counted;
         takenBytes += bytes;
         awaitedBytes = bytes > 0 ? 0 : awaitedBytes;
     }

@@ -48,10 +48,8 @@ public final class DecodedBatch {
     private final Map<Object, Encoding> encodings = new ConcurrentHashMap<>(2);
     private volatile Growth growth;
 
-    /** For the two {@link BatchTally} of a node. */
+    /** For the {@link BatchTally} of a node. */
     final AtomicInteger waitingFor = new AtomicInteger();
-
-    final AtomicInteger handedTo = new AtomicInteger();
 
     /**
      * @param fromOffset the first offset that the batch speaks for: its base offset, or less where compaction has removed what was before it

@@ -65,7 +65,7 @@ public final class ReaderMemory {
     }
 
     public static long used(SubscriptionMeters meters) {
-        return meters.stateBytes.get() + meters.waiting.bytes() + meters.handedOver.bytes() + meters.answerBytes.get();
+        return meters.stateBytes.get() + meters.waiting.bytes() + meters.handedOver.get() + meters.answerBytes.get();
     }
 
     /** The bytes that this kind may take now. */
@@ -118,6 +118,6 @@ public final class ReaderMemory {
 
     /** @param quarters how much of the share may be handed over with these bytes; the last quarter is for encodings */
     boolean mayHandOver(long more, int quarters) {
-        return meters.handedOver.bytes() + more <= limit(Share.HANDED_OVER) / 4 * quarters;
+        return meters.handedOver.get() + more <= limit(Share.HANDED_OVER) / 4 * quarters;
     }
 }

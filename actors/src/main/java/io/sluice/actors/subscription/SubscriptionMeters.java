@@ -17,10 +17,10 @@ public final class SubscriptionMeters {
     public final AtomicLong bufferedBytes = new AtomicLong();
 
     /** The batches that wait in subscriptions. */
-    public final BatchTally waiting = new BatchTally(batch -> batch.waitingFor);
+    public final BatchTally waiting = new BatchTally();
 
-    /** The batches that subscribers may still be encoding or sending. */
-    public final BatchTally handedOver = new BatchTally(batch -> batch.handedTo);
+    /** Memory of the records that subscribers may still be encoding or sending. */
+    public final AtomicLong handedOver = new AtomicLong();
 
     /** Memory of the readers themselves: their connections and partitions. */
     public final AtomicLong stateBytes = new AtomicLong();

@@ -96,7 +96,7 @@ class ReaderMemoryTest {
         rig.append(0, large);
         rig.append(0, large + "y");
         Subscriber stalled = from(0);
-        Awaitility.await().until(() -> rig.meters.handedOver.bytes() > 0);
+        Awaitility.await().until(() -> rig.meters.handedOver.get() > 0);
 
         assertThat(from(1).values(1)).containsExactly(large + "y");
 

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -35,6 +36,7 @@ class StalledReadersIT {
     private final HttpClient client = HttpClient.newHttpClient();
     private final List<Socket> stalled = new ArrayList<>();
     private URI base;
+    private Supplier<String> output;
 
     @AfterEach
     void disconnect() throws IOException {
@@ -54,6 +56,7 @@ class StalledReadersIT {
                 .start()) {
             // Given
             base = URI.create(node.http());
+            output = node::output;
             post("/v1/topics", "{\"name\":\"t\",\"partitions\":1}");
             String record = "{\"value\":\"" + "x".repeat(1_000) + "\"}";
             post("/v1/topics/t/records", "[" + String.join(",", Collections.nCopies(RECORDS, record)) + "]");
@@ -86,7 +89,9 @@ class StalledReadersIT {
         socket.connect(new InetSocketAddress(base.getHost(), base.getPort()));
         String request = "GET " + path + " HTTP/1.1\r\nHost: localhost\r\n" + headers + "\r\n";
         socket.getOutputStream().write(request.getBytes(ISO_8859_1));
-        assertThat(socket.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 " + status);
+        assertThat(new String(socket.getInputStream().readNBytes(12), ISO_8859_1))
+                .as(() -> path + " of a node that has printed: " + output.get())
+                .isEqualTo("HTTP/1.1 " + status);
         return socket;
     }
 
