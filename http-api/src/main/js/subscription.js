@@ -28,7 +28,7 @@ export class Subscription {
   /** @type {Positions} */ #delivered = {};
   /** @type {Positions} */ #uncommitted = {};
   /** @type {Positions} */ #toCommit = {};
-  #commits = []; #committing;
+  #commits = []; #committing; #commitsItself;
 
   /**
    * @param {Nodes} url
@@ -38,6 +38,9 @@ export class Subscription {
   constructor(url, options, onDropped) {
     this.#options = withTopics(options, 'subscribe(url, { topic })');
     if (options.from === 'snapshot') this.#snapshots = new SnapshotMerge();
+    // The node would commit what it has sent, and so also the records that the loop never takes.
+    this.#commitsItself = this.#options.from?.commit === 'auto';
+    if (this.#commitsItself) this.#options.from = { ...this.#options.from, commit: 'client' };
     this.#onDropped = onDropped;
     this.#link = new Link(url, options, {
       opened: () => this.#begin(),
@@ -85,6 +88,7 @@ export class Subscription {
   }
 
   close() {
+    this.#commitTaken(true);
     this.#queue = [];
     this.#snapshots = this.#error = undefined;
     this.#end();
@@ -96,6 +100,7 @@ export class Subscription {
 
   next() {
     if (this.#left < 1 || this.#options.signal?.aborted) this.close();
+    this.#commitTaken();
     for (;;) {
       const removal = this.#queue[0]?.removals?.pop();
       if (removal) {
@@ -148,12 +153,16 @@ export class Subscription {
     }
     this.#running = false;
     this.#lostCommits();
-    const { from } = this.#options;
-    if (from?.group && from.commit !== 'auto') {
+    if (this.#options.from?.group) {
       // what was not committed comes again, here or to another member
       this.#queue = [];
       this.#queued = this.#queuedBytes = 0;
     }
+  }
+
+  /** With `commit: 'auto'`, a record is done with when the loop asks for the next one, or ends. */
+  #commitTaken(last = false) {
+    if (this.#commitsItself && this.#running && !this.#over && (last || !this.#committing)) this.commit();
   }
 
   /** One at a time, for an answer does not say to which it belongs. */
@@ -225,6 +234,7 @@ export class Subscription {
       if (this.#snapshots) this.#put({ positions: {}, removals: this.#snapshots.subscribed(frame.ids) });
     } else if (type === 'committed') this.#committed();
     else if (type === 'error') this.#onError(new SluiceError(frame.code, frame.message), frame.fatal);
+    if (this.#waiting.length && !this.#queue.length) this.#commitTaken();
     this.#wake();
   }
 

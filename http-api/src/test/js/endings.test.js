@@ -144,3 +144,19 @@ for (const ending of [...Object.keys(BY_PROGRAM), ...Object.keys(BY_NODE)]) {
     assert.equal(rows.size, { close: 0, abort: 1 }[ending] ?? 3);
   });
 }
+
+test("commit: 'auto' commits only the records that the loop has taken", async (t) => {
+  const { node, reader } = start(t, READERS.subscribe.open, { from: { group: 'readers', commit: 'auto' } });
+  await node.accept();
+  node.records(RECORDS);
+  const committed = () => node.socket.sent.filter(({ type }) => type === 'commit').at(-1).positions.orders[0];
+  await reader.next();
+  node.send('committed');
+  await reader.next();
+  assert.equal(committed(), 1);
+
+  reader.close();
+
+  assert.equal(node.socket.sent[0].from.commit, 'client');
+  assert.equal(committed(), 2);
+});
