@@ -30,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -163,12 +164,17 @@ public final class GroupCoordinatorService implements LeaderService, GroupCoordi
                 notReady -> reply.accept(ErrorCode.NOT_LEADER_OR_FOLLOWER));
     }
 
-    /** What the groups of one coordinator need of these partitions. It fails unless the coordinator is here and has loaded. */
-    public CompletionStage<List<Reading>> readings(int coordinator, Map<GroupRequest.PartitionKey, UUID> partitions) {
+    /**
+     * What the groups of one coordinator need of these partitions. It fails unless the coordinator is here and has loaded.
+     *
+     * @param isOfSink also knows the groups that sinks have named themselves
+     */
+    public CompletionStage<List<Reading>> readings(
+            int coordinator, Map<GroupRequest.PartitionKey, UUID> partitions, Predicate<String> isOfSink) {
         CompletableFuture<List<Reading>> readings = new CompletableFuture<>();
         coordinators.ask(
                 coordinator,
-                (shard, nowMs) -> readings.complete(shard.groups().readings(partitions)),
+                (shard, nowMs) -> readings.complete(shard.groups().readings(partitions, isOfSink)),
                 error -> readings.completeExceptionally(new IllegalStateException(error.toString())));
         return readings;
     }

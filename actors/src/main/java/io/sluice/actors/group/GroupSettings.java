@@ -45,9 +45,12 @@ public record GroupSettings(
     /** A mirror in another cluster commits its positions to a group that begins like this. */
     public static final String MIRROR_GROUPS = "__mirror-";
 
+    /** Connect names the group of a sink with this prefix, unless the sink names one itself. */
+    public static final String SINK_GROUPS = "connect-";
+
     /** Whether a query, a sink or a mirror has this group. It needs its records also while it has no members. */
     public static boolean isOfEngine(String group) {
-        return group.startsWith(PERMANENT_GROUPS) || group.startsWith("connect-") || group.startsWith(MIRROR_GROUPS);
+        return group.startsWith(PERMANENT_GROUPS) || group.startsWith(SINK_GROUPS) || group.startsWith(MIRROR_GROUPS);
     }
 
     /** Kafka's defaults where Kafka has the key. */

@@ -40,7 +40,7 @@ public record GroupReaders(Node node, GroupCoordinatorService coordinators) impl
             return CompletableFuture.failedStage(new IllegalStateException("the nodes know different topics"));
         }
         return coordinators
-                .readings(shard, named)
+                .readings(shard, named, group -> !node.security().sinksOf(group).isEmpty())
                 .thenComposeAsync(readings -> GroupLags.all(readings.stream()
                         .map(reading -> need(reading, named.get(reading.partition())))
                         .toList()));

@@ -34,7 +34,7 @@ public record EngineResources(
     public static final String QUERY_PREFIX = GroupSettings.PERMANENT_GROUPS;
 
     /** Kafka Connect names the group of a sink like this, followed by the name of the sink. */
-    public static final String SINK_PREFIX = "connect-";
+    public static final String SINK_PREFIX = GroupSettings.SINK_GROUPS;
 
     /** Kafka Connect derives the id with which its leader writes from the name of the group. */
     public static final EngineResources CONNECT = new EngineResources(

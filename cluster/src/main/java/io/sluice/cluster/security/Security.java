@@ -16,11 +16,11 @@ import io.sluice.cluster.security.acl.EngineRights;
 import io.sluice.cluster.tls.TlsSource;
 import java.time.InstantSource;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,7 +40,7 @@ public final class Security implements AutoCloseable {
     private final DeadLetterSources deadLetters;
     private final CredentialChecks checks;
     private final DerivedLogins derivedLogins;
-    private volatile Predicate<String> sinks = name -> false;
+    private volatile Function<String, List<String>> sinks = group -> List.of();
     private ClusterSecret localSecret;
 
     /** @param tls the certificates of a listener that uses TLS */
@@ -97,9 +97,14 @@ public final class Security implements AutoCloseable {
         return derivedLogins;
     }
 
-    /** Closes the group {@code connect-NAME} to all other clients while NAME is a sink. The test must not block. */
-    public void reserveGroupsOf(Predicate<String> sinks) {
+    /** Closes the group of each sink to all other clients. The function names the sinks of a group, and must not block. */
+    public void reserveGroupsOf(Function<String, List<String>> sinks) {
         this.sinks = sinks;
+    }
+
+    /** The sinks that read in this group. */
+    public List<String> sinksOf(String group) {
+        return sinks.apply(group);
     }
 
     /**
@@ -110,7 +115,7 @@ public final class Security implements AutoCloseable {
         Session judged = session.identity().job().orElse(null) instanceof Job.Query query
                 ? new Session(session.identity(), query.address(), session.listener())
                 : session;
-        var engines = new EngineRights(session.identity(), metadata, name -> sinks.test(name));
+        var engines = new EngineRights(session.identity(), metadata, this::sinksOf);
         return new Access(judged, authorizer, engines, deadLetters, audit);
     }
 

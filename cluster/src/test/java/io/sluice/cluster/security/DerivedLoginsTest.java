@@ -14,6 +14,7 @@ import io.sluice.cluster.security.acl.Resource;
 import io.sluice.cluster.security.acl.ResourceType;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -91,6 +92,9 @@ class DerivedLoginsTest {
             connector | TRANSACTIONAL_ID | sluice-connect-a-              | ''
             ann       | TOPIC            | __connect_offsets              | ''
             ann       | GROUP            | connect-a                      | ''
+            connector | GROUP            | named                          | READ DESCRIBE
+            ann       | GROUP            | named                          | DESCRIBE
+            root      | GROUP            | named                          | DESCRIBE
             wildcard  | GROUP            | connect-a                      | DESCRIBE
             wildcard  | GROUP            | connect-outside                | READ DELETE DESCRIBE
             root      | GROUP            | connect-a                      | DESCRIBE
@@ -103,7 +107,8 @@ class DerivedLoginsTest {
             """)
     void eachClientHasItsOwnRights(String who, ResourceType type, String name, String expected) {
         createTopics(true);
-        node.security.reserveGroupsOf("a"::equals);
+        node.security.reserveGroupsOf(group -> Set.of("connect-a", "named").contains(group) ? List.of("a") : List.of());
+        node.replay(new MetadataRecord.AclAdded(Acl.allow(ANN, Operation.READ, Resource.group("named"))));
         allowAll(Principal.user("wildcard"));
         allowAll(CONNECT.principal());
         node.replay(new MetadataRecord.AclAdded(Acl.allow(ANN, Operation.READ, Resource.topic("orders"))));

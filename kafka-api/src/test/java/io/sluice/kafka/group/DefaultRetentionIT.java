@@ -86,6 +86,20 @@ class DefaultRetentionIT {
     }
 
     @Test
+    void aStoppedSinkWithAGroupOfItsOwnNameKeepsItsRecords() throws Exception {
+        write("sink", Duration.ZERO);
+        commit("named", "sink");
+        cluster.nodes()
+                .forEach(node -> node.security()
+                        .reserveGroupsOf(group -> group.equals("named") ? List.of("archive") : List.of()));
+
+        pass(9);
+
+        await().untilAsserted(() ->
+                assertThat(holdups()).containsExactly("the group \"named\" holds back 2 expired records of sink"));
+    }
+
+    @Test
     void readersKeepWhatTheyNeedAndAreNamed() throws Exception {
         // Given
         for (String topic : List.of("abandoned", "member", "queue", "query", "sink", "mirror", "chosen")) {

@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -302,8 +303,8 @@ public final class GroupShard implements Shard<GroupEvent> {
     }
 
     /** @param partitions with the ids of their topics */
-    public List<Reading> readings(Map<GroupRequest.PartitionKey, UUID> partitions) {
-        return Readings.of(groups.values(), partitions);
+    public List<Reading> readings(Map<GroupRequest.PartitionKey, UUID> partitions, Predicate<String> isOfSink) {
+        return Readings.of(groups.values(), partitions, isOfSink);
     }
 
     private void expireOffsets(long nowMs) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the groups for which the default retention waits: those with members, those of queries, sinks and mirrors, and queues. */
@@ -20,12 +21,13 @@ final class Readings {
     private Readings() {}
 
     /** Of the other groups than queues, only the slowest is named for each partition. */
-    static List<Reading> of(Collection<Group> groups, Map<PartitionKey, UUID> partitions) {
+    static List<Reading> of(Collection<Group> groups, Map<PartitionKey, UUID> partitions, Predicate<String> isOfSink) {
         List<Reading> queues = new ArrayList<>();
         Map<PartitionKey, Reading> slowest = new HashMap<>();
         for (Group group : groups) {
             boolean isQueue = group.epochGroup() != null && group.epochGroup().type() == GroupType.SHARE;
-            Set<String> topics = isQueue ? Set.of() : topics(group);
+            Set<String> topics =
+                    isQueue ? Set.of() : topics(group, GroupSettings.isOfEngine(group.id) || isOfSink.test(group.id));
             partitions.forEach((partition, topicId) -> {
                 if (isQueue && group.epochGroup().hasDeliveryState(topicId, partition.partition())) {
                     queues.add(new Reading(group.id, true, partition, 0));
@@ -41,9 +43,9 @@ final class Readings {
     }
 
     /** Queries, mirrors and stopped sinks have no members, so their offsets tell their topics. */
-    private static Set<String> topics(Group group) {
+    private static Set<String> topics(Group group, boolean isOfEngine) {
         Set<String> subscribed = group.hasMembers() ? OffsetRemovals.subscribedTopics(group) : Set.of();
-        if (subscribed != null && !GroupSettings.isOfEngine(group.id)) {
+        if (subscribed != null && !isOfEngine) {
             return subscribed;
         }
         Set<String> topics = new HashSet<>(subscribed == null ? Set.of() : subscribed);

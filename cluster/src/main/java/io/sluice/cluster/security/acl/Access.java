@@ -145,7 +145,7 @@ public final class Access {
     /** The sentence for a client that lacks a right. */
     public String denial(Operation operation, Resource resource) {
         EngineResources owner = engines.owner(resource);
-        String sink = engines.sink(resource);
+        String sink = engines.sinks(resource).stream().findFirst().orElse(null);
         if (owner != null) {
             return "The " + resource + " belongs to " + owner.principal() + ", and no ACL opens it to others.";
         } else if (engines.isOfQuery(resource)) {

@@ -11,7 +11,8 @@ import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.security.Identity;
 import io.sluice.cluster.security.Job;
-import java.util.function.Predicate;
+import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -33,16 +34,17 @@ public final class EngineRights {
 
     private final Identity identity;
     private final Supplier<? extends MetadataImage> metadata;
-    private final Predicate<String> isSink;
+    private final Function<String, List<String>> sinksOf;
 
     /** The rights on a node that knows no sinks. */
     public EngineRights(Identity identity, Supplier<? extends MetadataImage> metadata) {
-        this(identity, metadata, name -> false);
+        this(identity, metadata, group -> List.of());
     }
 
-    /** @param isSink whether the cluster has a sink of this name that reads in the group named after it */
-    public EngineRights(Identity identity, Supplier<? extends MetadataImage> metadata, Predicate<String> isSink) {
-        this.isSink = isSink;
+    /** @param sinksOf names the sinks that read in a group */
+    public EngineRights(
+            Identity identity, Supplier<? extends MetadataImage> metadata, Function<String, List<String>> sinksOf) {
+        this.sinksOf = sinksOf;
         this.identity = identity;
         this.metadata = metadata;
     }
@@ -63,13 +65,9 @@ public final class EngineRights {
         return EngineResources.isOfQuery(resource, metadata.get());
     }
 
-    /** The sink whose position is in this group, or null. */
-    String sink(Resource resource) {
-        if (resource.type() != ResourceType.GROUP || !resource.name().startsWith(EngineResources.SINK_PREFIX)) {
-            return null;
-        }
-        String name = resource.name().substring(EngineResources.SINK_PREFIX.length());
-        return isSink.test(name) ? name : null;
+    /** The sinks whose positions are in this group. */
+    List<String> sinks(Resource resource) {
+        return resource.type() == ResourceType.GROUP ? sinksOf.apply(resource.name()) : List.of();
     }
 
     /** Whether the names of queries are reserved. Rights change when this does. */
@@ -105,7 +103,8 @@ public final class EngineRights {
             return owner != null && owner.principal().equals(identity.principal()) ? USE : 0;
         }
         int operations = owner == null ? granted : granted & leftToOthers(resource, unrestricted);
-        if (sink(resource) != null) {
+        List<String> sinks = sinks(resource);
+        if (!sinks.isEmpty() && !(job instanceof Job.Connector own && sinks.contains(own.name()))) {
             // A reset is a commit, which needs READ.
             operations &= ~(READ.bit() | Operation.DELETE.bit());
         }

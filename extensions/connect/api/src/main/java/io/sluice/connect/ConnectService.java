@@ -60,7 +60,7 @@ public final class ConnectService implements Service.Instance {
                 context);
         this.proxy = new EngineProxy(engine, context.system(), Json.MAPPER);
         this.stored = new StoredConnectors(node, context);
-        node.security().reserveGroupsOf(stored::isSinkWithOwnGroup);
+        node.security().reserveGroupsOf(stored::sinksOf);
         this.restarter = new TaskRestarter(node, proxy, context);
         this.mirrorAges = new MirrorAges(proxy, context);
         this.health = new ConnectorHealth(node, proxy, mirrorAges::warnings, context);

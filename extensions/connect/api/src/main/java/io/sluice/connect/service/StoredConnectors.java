@@ -12,10 +12,12 @@ import io.sluice.http.route.ProblemKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /** The connectors of the cluster, by name. The node follows Connect's configuration topic for them. Thread-safe. */
 public final class StoredConnectors {
@@ -29,6 +31,7 @@ public final class StoredConnectors {
     private final ConfigRecords records = new ConfigRecords();
     private final List<Waiter> waiters = new ArrayList<>();
     private volatile SortedMap<String, StoredConnector> known = Collections.emptySortedMap();
+    private volatile Map<String, List<String>> sinksByGroup = Map.of();
     private volatile long nextOffset;
 
     public StoredConnectors(Node node, ServiceContext context) {
@@ -41,12 +44,9 @@ public final class StoredConnectors {
         return known;
     }
 
-    /** Whether a {@linkplain #known known} connector keeps its position in the group {@code connect-NAME}. */
-    public boolean isSinkWithOwnGroup(String name) {
-        StoredConnector connector = known.get(name);
-        return connector != null
-                && connector.readsTopics()
-                && connector.group().equals(EngineResources.SINK_PREFIX + name);
+    /** The {@linkplain #known known} sinks that keep their positions in this group. */
+    public List<String> sinksOf(String group) {
+        return sinksByGroup.getOrDefault(group, List.of());
     }
 
     /**
@@ -95,6 +95,10 @@ public final class StoredConnectors {
                     .filter(record -> record.offset() >= nextOffset)
                     .forEach(records::apply);
             known = records.connectors();
+            sinksByGroup = known.values().stream()
+                    .filter(StoredConnector::readsTopics)
+                    .collect(Collectors.groupingBy(
+                            StoredConnector::group, Collectors.mapping(StoredConnector::name, Collectors.toList())));
         }
         advance(event.nextOffset()).forEach(waiter -> waiter.reached().complete(true));
     }
