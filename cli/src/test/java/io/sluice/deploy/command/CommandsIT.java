@@ -410,6 +410,16 @@ class CommandsIT {
     }
 
     @Test
+    void aQueueThatWaitsForItsFirstWorkerIsDeletedOnlyIfConfirmed() throws IOException {
+        sluice("groups", "configure", topic, "share.delivery.count.limit=3");
+
+        run(2, withBootstrap("groups", "delete", topic));
+
+        assertThat(err.toString()).contains("for its first worker; add --yes");
+        assertThat(sluice("groups", "delete", topic, "--yes")).isEqualTo("deleted " + topic + "\n");
+    }
+
+    @Test
     void aQueueIsConfiguredBeforeItExists() throws IOException {
         String start = "share.auto.offset.reset";
         String letters = "errors.deadletterqueue.topic.name";
