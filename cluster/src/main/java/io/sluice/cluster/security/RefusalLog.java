@@ -15,11 +15,12 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 public final class RefusalLog {
-    /** Further causes within the same minute are left out. */
-    static final int CAUSES_MAX = 200;
+    /** The node has far fewer causes. The limit only bounds the damage if a cause contains the text of a client by mistake. */
+    static final int CAUSES_MAX = 2_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(RefusalLog.class);
     private static final long INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final Object FURTHER_CAUSES = new Object();
     private static final int LINE_LENGTH_MAX = 1_000;
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
     private static final Pattern VARIABLE = Pattern.compile("-?\\d+|[:\"].*", Pattern.DOTALL);
@@ -61,6 +62,11 @@ public final class RefusalLog {
 
     private synchronized boolean claim(Object cause, long nowNanos) {
         loggedAtNanos.values().removeIf(last -> nowNanos - last >= INTERVAL_NANOS);
-        return loggedAtNanos.size() < CAUSES_MAX && loggedAtNanos.putIfAbsent(cause, nowNanos) == null;
+        if (loggedAtNanos.size() < CAUSES_MAX) {
+            return loggedAtNanos.putIfAbsent(cause, nowNanos) == null;
+        } else if (loggedAtNanos.putIfAbsent(FURTHER_CAUSES, nowNanos) == null) {
+            LOG.warn("More than {} causes of refusals within a minute. The metrics count the further ones", CAUSES_MAX);
+        }
+        return false;
     }
 }

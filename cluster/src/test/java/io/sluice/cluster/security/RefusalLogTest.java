@@ -44,6 +44,7 @@ class RefusalLogTest {
     @Test
     void causesAreBoundedAndTheNextMinuteHasRoomAgain() {
         assertThat(IntStream.range(0, 10_000).filter(log::isDue).count()).isEqualTo(RefusalLog.CAUSES_MAX);
+        assertThat(lines.containing("More than")).hasSize(1);
 
         nanos.set(TimeUnit.MINUTES.toNanos(1));
 

@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.sluice.cluster.security.RefusalLog;
 import io.sluice.http.testing.Web;
+import io.sluice.testing.LogLines;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -197,8 +199,9 @@ class HttpServerIT {
 
     @Test
     void nonsenseIsAnsweredAndTheServerLivesOn() throws Exception {
-        try (Web web =
-                Web.start(data, Map.of("sluice.http.uri.max.bytes", "300", "sluice.http.header.max.bytes", "300"))) {
+        try (LogLines log = new LogLines(RefusalLog.class.getName());
+                Web web = Web.start(
+                        data, Map.of("sluice.http.uri.max.bytes", "300", "sluice.http.header.max.bytes", "300"))) {
             for (String nonsense : List.of(
                     "\u0000\u0001\u0002".repeat(20) + "\r\n\r\n",
                     "GETS\r\nHost: x\r\n\r\n",
@@ -215,6 +218,10 @@ class HttpServerIT {
                                     "\\{\"type\":\"urn:sluice:problem:bad-request\".*\"status\":(400|414|431|501|505),\"detail\":\"[^\"]+\\.\"}");
                 }
             }
+            assertThat(log.containing("malformed HTTP request with 414"))
+                    .singleElement()
+                    .asString()
+                    .contains("sluice.http.uri.max.bytes");
             assertThat(web.get("/health/live").statusCode()).isEqualTo(200);
         }
     }

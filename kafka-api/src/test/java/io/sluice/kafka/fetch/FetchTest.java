@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
+import io.sluice.cluster.security.RefusalLog;
 import io.sluice.kafka.testing.Batches;
 import io.sluice.log.ErrorCode;
+import io.sluice.testing.LogLines;
 import java.util.List;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -102,6 +104,18 @@ class FetchTest extends FetchRig {
                     .get(0);
             assertThat(answer.errorCode()).isEqualTo(ErrorCode.OFFSET_OUT_OF_RANGE.code());
             assertThat(answer.highWatermark()).isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void aRefusedOffsetIsLoggedWithItsTopic() throws Exception {
+        try (LogLines log = new LogLines(RefusalLog.class.getName())) {
+            fetch(request(BY_NAME, 0, -1, new long[] {0, 2}), BY_NAME);
+
+            assertThat(log.containing("OFFSET_OUT_OF_RANGE"))
+                    .singleElement()
+                    .asString()
+                    .startsWith("Refusing Fetch for \"");
         }
     }
 

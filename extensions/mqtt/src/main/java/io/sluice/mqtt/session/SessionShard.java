@@ -343,7 +343,7 @@ public final class SessionShard implements Shard<SessionEvent> {
         } else if (session.dueWill == null && session.successor != null) {
             accept(session, session.successor, !ended);
         } else if (session.dueWill == null && ended) {
-            if (session.expirySeconds > 0 && !session.backlog.isEmpty()) {
+            if (session.expirySeconds > 0 && session.hasWaiting()) {
                 metrics.log.warn(
                         "session expired",
                         () -> "The session of the MQTT client " + UserText.quoted(session.clientId)

@@ -87,7 +87,11 @@ final class StoredSession {
                 sinceMs,
                 expirySeconds,
                 expirySeconds == 0 ? -1 : state.subscriptions().size(),
-                !backlog.isEmpty() || !state.inFlight().isEmpty(),
+                hasWaiting(),
                 will != null);
+    }
+
+    boolean hasWaiting() {
+        return !backlog.isEmpty() || !state.inFlight().isEmpty();
     }
 }

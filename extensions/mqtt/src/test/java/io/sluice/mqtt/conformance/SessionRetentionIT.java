@@ -21,6 +21,8 @@ import io.sluice.mqtt.session.Clients;
 import io.sluice.testing.LogLines;
 import io.sluice.testing.NodeSettings;
 import io.sluice.testing.mqtt.Connect;
+import io.sluice.testing.mqtt.PacketType;
+import io.sluice.testing.mqtt.Property;
 import io.sluice.testing.mqtt.RawMqtt;
 import io.sluice.testing.mqtt.Version;
 import io.sluice.testing.node.Nodes;
@@ -111,6 +113,22 @@ class SessionRetentionIT {
             }
             assertThat(cluster.member(1).metric("sluice.retention.missed.records"))
                     .isOne();
+        }
+    }
+
+    @Test
+    void aSessionThatExpiresWithWaitingMessagesIsLogged(@TempDir Path data) throws Exception {
+        try (Cluster cluster = ConformanceBroker.start(data, Map.of());
+                LogLines log = new LogLines(RefusalLog.class.getName())) {
+            RawMqtt truck = connect(cluster, client("truck").clean(false).with(Property.SESSION_EXPIRY, 1))
+                    .subscribe("commands", 1);
+            connect(cluster, client("office")).publish("commands", "return", 1).disconnect();
+            truck.expect(PacketType.PUBLISH);
+
+            truck.disconnect();
+
+            await().until(() ->
+                    log.containing("\"truck\" has expired after 1 s").size() == 1);
         }
     }
 

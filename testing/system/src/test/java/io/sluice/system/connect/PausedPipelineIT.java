@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -149,6 +150,29 @@ class PausedPipelineIT {
 
     @Test
     @Order(5)
+    void aCommitThatTheSourceRefusesIsAFaultOfTheMirror() throws Exception {
+        String group =
+                "__mirror-east-" + other.admin().describeCluster().clusterId().get();
+        String faults = "sluice_connector_faults{connector=\"east.records\"";
+
+        // A group with a member takes no commits from outside.
+        try (var member = here.consumer(Map.of("group.id", group))) {
+            member.subscribe(List.of("checked"));
+            await().pollInSameThread()
+                    .until(() -> member.poll(Duration.ofMillis(100)).isEmpty()
+                            && !member.assignment().isEmpty());
+
+            await().ignoreExceptions()
+                    .untilAsserted(() -> assertThat(otherNode.metric(faults)).isOne());
+            assertThat(LoadedCli.run(ConnectNode.command("mirror", "list", "--bootstrap", otherNode.bootstrap())))
+                    .anyMatch(line -> line.matches("east .* running +The source's retention does not know.*"));
+        }
+        await().untilAsserted(() ->
+                assertThat(otherNode.get("/v1/connectors").ok().toString()).doesNotContain("refuses commits"));
+    }
+
+    @Test
+    @Order(6)
     void aCopyHasTheDefaultRetentionAndADeletedMirrorNamesItsGroup() throws Exception {
         String group =
                 "__mirror-east-" + other.admin().describeCluster().clusterId().get();
@@ -164,7 +188,7 @@ class PausedPipelineIT {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void aSinkThatAPurgeHasOvertakenStopsUntilItsOffsetIsMoved() throws Exception {
         // Given
         stop(node, "archive");
