@@ -5,7 +5,7 @@
 #   --what   fanout: 500 WebSocket subscribers of one partition, 1,000 records/s of 100 B, 60 s; backlog: one subscriber reads 2 M x 100 B
 #            pages: 10,000 records/s over 50,000 keys, PAGES ("20 2000 10000") that follow one key each; snapshots: of one key among a million
 #            idle: 5,000 subscriptions for which nothing comes; slow: 10 MB/s to 100 readers, alone and with 900 that read nothing, 2 minutes each
-#            stalled: 10,000 readers of each of KINDS ("events websocket rest") take nothing, at a node with a heap of 512 MiB
+#            stalled: 10,000 readers of each of KINDS ("events websocket rest queue mqtt") take nothing, at a node with a heap of 512 MiB
 #            publisher: inside the JVM, against Kafka's consumer; produce: batches of 100 x 1 KiB over HTTP. Default: all
 #   --scale  multiplies subscribers, records and seconds, e.g. 0.1 for a trial (1)
 #   --runs   how often fanout and pages (A B A B), snapshots and produce (1)
@@ -61,11 +61,11 @@ stop() {
 }
 trap stop EXIT
 
-sluice() { # NAME: starts a broker with no data; sets pid, data, kafka, http
+sluice() { # NAME [OPTION..]: starts a broker with no data; sets pid, data, kafka, http
   stop
   data=$out/$1; mkdir -p "$data"
   SLUICE_JAVA_OPTS="-Xlog:gc:file=$data/gc.log ${SLUICE_JAVA_OPTS:-}" setsid nohup "$DISTRIBUTION/bin/sluice" start --data "$data/data" \
-    --kafka 127.0.0.1:0 --http 127.0.0.1:0 ${LINGER:+-D "sluice.subscription.linger.ms=$LINGER"} >"$data/stdout.log" 2>&1 </dev/null &
+    --kafka 127.0.0.1:0 --http 127.0.0.1:0 "${@:2}" ${LINGER:+-D "sluice.subscription.linger.ms=$LINGER"} >"$data/stdout.log" 2>&1 </dev/null &
   pid=$!
   for _ in $(seq 600); do grep -q ' ready: ' "$data/stdout.log" && break; sleep 0.1; done
   line=$(grep ' ready: ' "$data/stdout.log") || { echo "the broker does not start: $data/stdout.log" >&2; exit 1; }
@@ -146,9 +146,10 @@ slow() {
 
 stalled() {
   local kind
-  for kind in ${KINDS:-events websocket rest}; do
-    SLUICE_JAVA_OPTS="-Xmx512m ${SLUICE_JAVA_OPTS:-}" sluice "stalled-$kind"
-    load Stalled label=sluice address="$http" kafka="$kafka" pid="$pid" kind="$kind" readers="$(n 10000)" partitions="$(n 1000)"
+  for kind in ${KINDS:-events websocket rest queue mqtt}; do
+    SLUICE_JAVA_OPTS="-Xmx512m ${SLUICE_JAVA_OPTS:-}" sluice "stalled-$kind" --mqtt 127.0.0.1:0
+    local mqtt=${line##*mqtt=}
+    load Stalled label=sluice address="$http" kafka="$kafka" mqtt="${mqtt%% *}" pid="$pid" kind="$kind" readers="$(n 10000)" partitions="$(n 1000)"
   done
 }
 

@@ -33,6 +33,17 @@ public final class Rest {
                 .orElseThrow(() -> new IOException("there is no metric " + name));
     }
 
+    static void createQueue(String hostAndPort, String name) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + hostAndPort + "/v1/queues/" + name))
+                .header("Content-Type", "application/json")
+                .method("PATCH", HttpRequest.BodyPublishers.ofString("{\"configs\":{}}"))
+                .build();
+        HttpResponse<String> response = HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+        if (response.statusCode() > CREATED) {
+            throw new IOException("queue " + name + ": " + response.body());
+        }
+    }
+
     public static void createTopic(String hostAndPort, String name, int partitions)
             throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + hostAndPort + "/v1/topics"))

@@ -2,6 +2,7 @@
 package io.sluice.bench.ways;
 
 import static io.sluice.bench.ways.SluiceSubscriber.ordered;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.sluice.bench.measure.Figures;
@@ -13,10 +14,11 @@ import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -25,14 +27,19 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /**
  * Measures what readers that take nothing cost a node and a healthy reader. Each stalls at an offset of its own, in one
  * of {@code partitions=1000} with a batch of 1 MB. Options: {@code label=}, {@code address=}, {@code kafka=},
- * {@code pid=}, {@code readers=10000}, {@code kind=events|websocket|rest}, and {@code fill=no} to use the topics of an
- * earlier run.
+ * {@code pid=}, {@code readers=10000}, {@code kind=events|websocket|rest|queue|mqtt}, and {@code fill=no} to use the
+ * topics of an earlier run. Workers share {@value #QUEUES} queues on the healthy topic. MQTT clients ({@code mqtt=}) subscribe to
+ * one topic, which then gets 10 MB.
  */
 public final class Stalled {
     private static final long SECOND_NS = 1_000_000_000L;
     private static final int BATCH_RECORDS = 1_000;
     private static final int RECORD_BYTES = 1_000;
     private static final int HEALTHY_RECORDS = 100_000;
+    private static final int QUEUES = 100;
+
+    /** A masked pong without a payload. The node closes a WebSocket that stays silent. */
+    private static final byte[] PONG = {(byte) 0x8a, (byte) 0x80, 0, 0, 0, 0};
 
     /** The readers share the machine, so their own buffers must not use up the kernel's memory for TCP. */
     private static final int RECEIVE_BUFFER_BYTES = 4 << 10;
@@ -45,7 +52,7 @@ public final class Stalled {
     private final ServerProcess server;
     private final int partitions;
     private final String kind;
-    private final List<Socket> sockets = new ArrayList<>();
+    private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
 
     private Stalled(Options options) {
         this.options = options;
@@ -66,6 +73,9 @@ public final class Stalled {
             fill();
         }
         int readers = options.number("readers", 10_000);
+        if (kind.equals("websocket")) {
+            Thread.ofPlatform().daemon().start(this::sendPongs);
+        }
         double alone = fastestRead();
         long heapBefore = server.liveHeapBytes();
         double cpuBefore = server.cpuSeconds();
@@ -91,6 +101,11 @@ public final class Stalled {
                 .with("heap_bytes_each", (heap - heapBefore) / readers)
                 .with("kernel_mb", ServerProcess.tcpMegabytes())
                 .with("budget_mb", Rest.metric(options.text("address"), "sluice_subscription_memory_bytes") / 1048576)
+                .with(
+                        "open",
+                        Rest.metric(
+                                options.text("address"),
+                                kind.equals("mqtt") ? "sluice_mqtt_connections" : "sluice_subscriptions"))
                 .with("evicted", Rest.metric(options.text("address"), "sluice_subscription_memory_evicted_total"))
                 .print();
     }
@@ -98,20 +113,45 @@ public final class Stalled {
     private void fill() throws IOException, InterruptedException {
         Rest.createTopic(options.text("address"), "stalled", partitions);
         Rest.createTopic(options.text("address"), "healthy", 1);
-        Map<String, Object> config =
-                Map.of("bootstrap.servers", options.text("kafka"), "batch.size", 1_040_000, "linger.ms", 60_000);
-        try (var producer = new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer())) {
+        Rest.createTopic(options.text("address"), "mqtt", 1);
+        try (var producer = producer()) {
             for (int partition = 0; partition < partitions; partition++) {
                 send(producer, "stalled", partition, BATCH_RECORDS);
+            }
+            if (kind.equals("queue")) {
+                for (int queue = 0; queue < QUEUES; queue++) {
+                    Rest.createQueue(options.text("address"), "q" + queue);
+                }
             }
             send(producer, "healthy", 0, HEALTHY_RECORDS);
         }
     }
 
+    private KafkaProducer<byte[], byte[]> producer() {
+        Map<String, Object> config =
+                Map.of("bootstrap.servers", options.text("kafka"), "batch.size", 1_040_000, "linger.ms", 60_000);
+        return new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer());
+    }
+
+    private void sendPongs() {
+        while (true) {
+            LockSupport.parkNanos(10 * SECOND_NS);
+            sockets.removeIf(socket -> {
+                try {
+                    socket.getOutputStream().write(PONG);
+                    return false;
+                } catch (IOException closed) {
+                    return true;
+                }
+            });
+        }
+    }
+
     private static void send(KafkaProducer<byte[], byte[]> producer, String topic, int partition, int records) {
+        byte[] key = topic.equals("mqtt") ? "all".getBytes(US_ASCII) : null;
         byte[] value = Numbered.value(0, RECORD_BYTES);
         for (int i = 0; i < records; i++) {
-            var _ = producer.send(new ProducerRecord<>(topic, partition, null, value));
+            var _ = producer.send(new ProducerRecord<>(topic, partition, key, value));
         }
         producer.flush();
     }
@@ -121,18 +161,35 @@ public final class Stalled {
         long admitted = 0;
         for (int reader = 0; reader < readers; reader++) {
             try {
-                admitted += connect(reader % partitions, reader / partitions * 37 % (BATCH_RECORDS / 2)) ? 1 : 0;
+                Socket socket = new Socket();
+                socket.setReceiveBufferSize(RECEIVE_BUFFER_BYTES);
+                boolean taken = kind.equals("mqtt")
+                        ? subscribeDevice(socket, reader)
+                        : connect(socket, reader % partitions, reader / partitions * 37 % (BATCH_RECORDS / 2));
+                admitted += taken ? 1 : 0;
+                sockets.add(socket);
             } catch (IOException e) {
                 throw new IllegalStateException("reader " + reader + " could not connect", e);
+            }
+        }
+        if (kind.equals("mqtt")) {
+            try (var producer = producer()) {
+                send(producer, "mqtt", 0, 10 * BATCH_RECORDS);
             }
         }
         return admitted;
     }
 
-    private boolean connect(int partition, int offset) throws IOException {
-        Socket socket = new Socket();
-        sockets.add(socket);
-        socket.setReceiveBufferSize(RECEIVE_BUFFER_BYTES);
+    /** Connects with MQTT 3.1.1 and without a keep-alive, and subscribes to {@code all} with QoS 1. */
+    private boolean subscribeDevice(Socket socket, int device) throws IOException {
+        socket.connect(Rest.address(options.text("mqtt")));
+        String packets = "\020\024\0\4MQTT\4\2\0\0\0\010" + "%08d".formatted(device) + "\202\010\0\1\0\3all\1";
+        socket.getOutputStream().write(packets.getBytes(ISO_8859_1));
+        byte[] answers = socket.getInputStream().readNBytes(9);
+        return answers.length == 9 && answers[8] == 1;
+    }
+
+    private boolean connect(Socket socket, int partition, int offset) throws IOException {
         socket.connect(to);
         String request = switch (kind) {
             case "events" ->
@@ -140,6 +197,7 @@ public final class Stalled {
                         + " HTTP/1.1";
             case "rest" ->
                 "/v1/topics/stalled/partitions/" + partition + "/records?limit=1000&offset=" + offset + " HTTP/1.1";
+            case "queue" -> "/v1/queues/q" + partition % QUEUES + "/stream?topics=healthy&max=1000 HTTP/1.1";
             default ->
                 "/v1/subscribe HTTP/1.1\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
                         + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==";
