@@ -6,12 +6,19 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * The share of the {@link ReaderMemory} for what can't be read again: answers and jobs that their sockets have not taken.
  * Readers that may well stall get only half, so that they can't take what the others need. Thread-safe.
  */
 public final class AnswerMemory {
+    /** A lookup also takes one of the few places in the SQL process, so others can't wait long for its reader. */
+    static final Duration LOOKUP_PATIENCE = Duration.ofSeconds(1);
+
+    /** The stages between the SQL process and a socket hold up to so many batches of rows. */
+    private static final int LOOKUP_BATCHES = 4;
+
     private final LongSupplier limit;
     private final LongSupplier nanoTime;
     private final SubscriptionMeters meters;
@@ -43,9 +50,19 @@ public final class AnswerMemory {
     }
 
     private void evictStalled() {
+        evictStalled(hold -> true);
+    }
+
+    /** Frees the places of the lookups whose readers have stalled. */
+    public synchronized void evictStalledLookups() {
+        evictStalled(hold -> hold.patience.equals(LOOKUP_PATIENCE));
+    }
+
+    private void evictStalled(Predicate<Hold> chosen) {
         long now = nanoTime.getAsLong();
         List<Hold> stalled = holders.stream()
-                .takeWhile(hold -> Duration.ofNanos(now - hold.movedAt).compareTo(ReaderMemory.EVICTION) >= 0)
+                .takeWhile(hold -> now - hold.movedAt >= LOOKUP_PATIENCE.toNanos())
+                .filter(hold -> now - hold.movedAt >= hold.patience.toNanos() && chosen.test(hold))
                 .toList();
         for (Hold hold : stalled) {
             meters.evicted.increment();
@@ -59,6 +76,7 @@ public final class AnswerMemory {
         private final Runnable evict;
         private long bytes;
         private long movedAt;
+        private Duration patience = ReaderMemory.EVICTION;
 
         /** @param evict cuts the reader's connection; it is called under a lock, so it must only hand that work over */
         public Hold(Runnable evict) {
@@ -87,6 +105,18 @@ public final class AnswerMemory {
                 meters.answerBytes.addAndGet(more);
                 if (bytes > ReaderMemory.SMALL_BYTES && holders.add(this)) {
                     movedAt = nanoTime.getAsLong();
+                }
+            }
+        }
+
+        /** Holds the next rows of a lookup in place of the last. They are read already, so only stalled readers can make room. */
+        public void takeRows(long batchBytes) {
+            long more = LOOKUP_BATCHES * Math.max(batchBytes, ReaderMemory.SMALL_BYTES);
+            synchronized (AnswerMemory.this) {
+                release();
+                patience = LOOKUP_PATIENCE;
+                if (!tryTake(more, false)) {
+                    take(more);
                 }
             }
         }

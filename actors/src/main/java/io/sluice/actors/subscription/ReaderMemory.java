@@ -83,13 +83,21 @@ public final class ReaderMemory {
      * @throws SubscriptionException if there is none
      */
     public void admit(long more) {
-        long limit = bytes / 8 * (more <= READER_BYTES + FEW_PARTITIONS * PARTITION_BYTES ? 7 : 5);
-        if (meters.stateBytes.getAndUpdate(used -> used + more > limit ? used : used + more) + more > limit) {
-            meters.refused.increment();
+        if (!tryAdmit(more)) {
             throw new SubscriptionException(
                     SubscriptionException.Code.TOO_MANY_SUBSCRIPTIONS,
                     "this node has no memory for another reader or its partitions (" + SETTING + ")");
         }
+    }
+
+    /** Like {@link #admit}, for a protocol with refusals of its own. */
+    public boolean tryAdmit(long more) {
+        long limit = bytes / 8 * (more <= READER_BYTES + FEW_PARTITIONS * PARTITION_BYTES ? 7 : 5);
+        boolean fits = meters.stateBytes.getAndUpdate(used -> used + more > limit ? used : used + more) + more <= limit;
+        if (!fits) {
+            meters.refused.increment();
+        }
+        return fits;
     }
 
     public void leave(long admitted) {

@@ -53,6 +53,32 @@ class AnswerMemoryTest {
     }
 
     @Test
+    void onlyALookupThatHasStalledLosesItsPlace() {
+        holding("answer");
+        answers.new Hold(() -> evicted.add("stalled")).takeRows(1);
+        AnswerMemory.Hold reading = answers.new Hold(() -> evicted.add("reading"));
+        reading.takeRows(1);
+        nowNanos += AnswerMemory.LOOKUP_PATIENCE.toNanos();
+        reading.takeRows(1);
+
+        answers.evictStalledLookups();
+
+        assertThat(evicted).containsExactly("stalled");
+    }
+
+    @Test
+    void rowsAreNeverRefusedButTakeTheMemoryOfStalledLookups() {
+        answers.new Hold(() -> evicted.add("stalled")).takeRows(ANSWER);
+        nowNanos += AnswerMemory.LOOKUP_PATIENCE.toNanos();
+
+        answers.new Hold(() -> evicted.add("first")).takeRows(ANSWER);
+        answers.new Hold(() -> evicted.add("second")).takeRows(ANSWER);
+
+        assertThat(evicted).containsExactly("stalled");
+        assertThat(ReaderMemory.used(meters)).isEqualTo(8 * ANSWER);
+    }
+
+    @Test
     void theSharesShrinkWhileReadersTakeTheBudget() {
         holding("a");
 

@@ -126,6 +126,7 @@ final class AllRoutes {
                         subscriptions,
                         queues,
                         queries(node),
+                        () -> node.subscriptions().memory().answers(),
                         producer,
                         schemas,
                         services.memory(),

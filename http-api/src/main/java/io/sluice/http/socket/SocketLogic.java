@@ -5,6 +5,7 @@ import akka.stream.FlowShape;
 import akka.stream.stage.AbstractInHandler;
 import akka.stream.stage.AsyncCallback;
 import akka.util.ByteString;
+import io.sluice.actors.subscription.AnswerMemory;
 import io.sluice.actors.subscription.Positions;
 import io.sluice.actors.subscription.RecordDecoder;
 import io.sluice.actors.subscription.SubscriptionControl;
@@ -87,6 +88,7 @@ final class SocketLogic extends GuardedLogic {
             Subscriptions subscriptions,
             Queues queues,
             QuerySource queries,
+            AnswerMemory memory,
             SchemaRecords schemas,
             Sockets sockets,
             FrameCodec codec,
@@ -103,7 +105,7 @@ final class SocketLogic extends GuardedLogic {
             step();
         });
         this.queues = new SocketQueues(queues, out, socket, () -> failStage(Worker.eviction()));
-        this.queries = new SocketQueries(queries, sockets.options().maxRecordsBytes(), out, socket);
+        this.queries = new SocketQueries(queries, memory, sockets.options().maxRecordsBytes(), out, socket);
     }
 
     @Override

@@ -7,6 +7,7 @@ import akka.stream.javadsl.Keep;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.SinkQueueWithCancel;
 import akka.util.ByteString;
+import io.sluice.actors.subscription.AnswerMemory;
 import io.sluice.actors.subscription.Positions;
 import io.sluice.http.grant.GrantedQuery;
 import io.sluice.http.query.QueryEvent;
@@ -35,12 +36,18 @@ import org.slf4j.LoggerFactory;
  */
 final class SocketQueries {
     private static final Logger LOG = LoggerFactory.getLogger(SocketQueries.class);
+    private static final Problem STALLED = Problem.of(
+            ProblemKind.SQL_LIMIT,
+            "The reader of this lookup has stalled, and others need its place (sluice.sql.lookups.max).");
 
     private static final class Query {
         final String id;
         final SinkQueueWithCancel<QueryEvent> events;
         final Credit credit = new Credit();
         boolean signDue;
+
+        /** Null unless it is a lookup. The subscription of a live query is counted. */
+        AnswerMemory.Hold hold;
 
         /** Waits for credit or for the socket. */
         QueryEvent.Rows waiting;
@@ -52,17 +59,31 @@ final class SocketQueries {
             this.id = id;
             this.events = events;
         }
+
+        void release() {
+            if (hold != null) {
+                hold.release();
+            }
+        }
+
+        void cancel() {
+            events.cancel();
+            release();
+        }
     }
 
     private final QuerySource source;
+    private final AnswerMemory memory;
     private final int maxRowsBytes;
     private final Consumer<ServerFrame> out;
     private final Executor socket;
     private final Map<String, Query> queries = new LinkedHashMap<>();
 
     /** @param socket runs a task on the socket's thread */
-    SocketQueries(QuerySource source, int maxRowsBytes, Consumer<ServerFrame> out, Executor socket) {
+    SocketQueries(
+            QuerySource source, AnswerMemory memory, int maxRowsBytes, Consumer<ServerFrame> out, Executor socket) {
         this.source = source;
+        this.memory = memory;
         this.maxRowsBytes = maxRowsBytes;
         this.out = out;
         this.socket = socket;
@@ -115,18 +136,27 @@ final class SocketQueries {
         if (event.isEmpty()) {
             end(query, new ServerFrame.End(query.id));
         } else if (event.get() instanceof QueryEvent.Columns columns) {
+            if (columns.run().isEmpty()) {
+                query.hold = memory.new Hold(() ->
+                        later(query, () -> end(query, new ServerFrame.QueryFailed(query.id, STALLED))));
+            }
             out.accept(new ServerFrame.Columns(query.id, columns));
             pull(query);
         } else {
             query.waiting = (QueryEvent.Rows) event.get();
             query.sent = 0;
+            if (query.hold != null) {
+                query.hold.takeRows(query.waiting.rows().stream()
+                        .mapToLong(ByteString::size)
+                        .sum());
+            }
         }
     }
 
     /** A frame for one of the {@link #ids}. */
     void onFrame(ClientFrame frame) {
         if (frame instanceof ClientFrame.Unsubscribe) {
-            queries.remove(frame.id()).events.cancel();
+            queries.remove(frame.id()).cancel();
         } else if (!(frame instanceof ClientFrame.Credit credit)) {
             out.accept(new ServerFrame.Error(
                     frame.id(), FrameError.UNSUPPORTED.name(), "a query takes only credit and unsubscribe", false));
@@ -164,7 +194,10 @@ final class SocketQueries {
         out.accept(new ServerFrame.Rows(query.id, rows.subList(from, query.sent), position, bytes));
         if (left == 0) {
             query.waiting = null;
+            query.release();
             pull(query);
+        } else if (query.hold != null) {
+            query.hold.moved();
         }
     }
 
@@ -178,12 +211,12 @@ final class SocketQueries {
     }
 
     void close() {
-        queries.values().forEach(query -> query.events.cancel());
+        queries.values().forEach(Query::cancel);
         queries.clear();
     }
 
     private void end(Query query, ServerFrame last) {
-        queries.remove(query.id).events.cancel();
+        queries.remove(query.id).cancel();
         out.accept(last);
     }
 }

@@ -8,6 +8,7 @@ import akka.stream.Outlet;
 import akka.stream.stage.GraphStage;
 import akka.stream.stage.GraphStageLogic;
 import akka.util.ByteString;
+import io.sluice.actors.subscription.AnswerMemory;
 import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.cluster.share.queue.Queues;
 import io.sluice.http.query.QuerySource;
@@ -24,6 +25,7 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
     private final Subscriptions subscriptions;
     private final Queues queues;
     private final QuerySource queries;
+    private final AnswerMemory memory;
     private final SchemaRecords schemas;
     private final Sockets sockets;
     private final FrameCodec codec;
@@ -33,6 +35,7 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
             Subscriptions subscriptions,
             Queues queues,
             QuerySource queries,
+            AnswerMemory memory,
             SchemaRecords schemas,
             Sockets sockets,
             FrameCodec codec,
@@ -40,6 +43,7 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
         this.subscriptions = subscriptions;
         this.queues = queues;
         this.queries = queries;
+        this.memory = memory;
         this.schemas = schemas;
         this.sockets = sockets;
         this.codec = codec;
@@ -53,6 +57,6 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
 
     @Override
     public GraphStageLogic createLogic(Attributes attributes) {
-        return new SocketLogic(shape, subscriptions, queues, queries, schemas, sockets, codec, caller);
+        return new SocketLogic(shape, subscriptions, queues, queries, memory, schemas, sockets, codec, caller);
     }
 }

@@ -2,6 +2,7 @@
 package io.sluice.http.socket;
 
 import akka.http.javadsl.model.HttpMethods;
+import io.sluice.actors.subscription.AnswerMemory;
 import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.cluster.produce.RecordProducer;
 import io.sluice.cluster.share.queue.Queues;
@@ -26,6 +27,7 @@ public final class WebSocketRoute implements Routes {
     private final Supplier<Subscriptions> subscriptions;
     private final Queues queues;
     private final QuerySource queries;
+    private final Supplier<AnswerMemory> answers;
     private final RecordProducer producer;
     private final SchemaRecords schemas;
     private final MemoryBudget memory;
@@ -38,6 +40,7 @@ public final class WebSocketRoute implements Routes {
             Supplier<Subscriptions> subscriptions,
             Queues queues,
             QuerySource queries,
+            Supplier<AnswerMemory> answers,
             RecordProducer producer,
             SchemaRecords schemas,
             MemoryBudget memory,
@@ -47,6 +50,7 @@ public final class WebSocketRoute implements Routes {
         this.subscriptions = subscriptions;
         this.queues = queues;
         this.queries = queries;
+        this.answers = answers;
         this.producer = producer;
         this.schemas = schemas;
         this.memory = memory;
@@ -59,8 +63,8 @@ public final class WebSocketRoute implements Routes {
                 endpoint(
                         SUBSCRIBE,
                         "READ on each topic, and on the group if there is one",
-                        (codec, caller) ->
-                                new SocketStage(subscriptions.get(), queues, queries, schemas, sockets, codec, caller)),
+                        (codec, caller) -> new SocketStage(
+                                subscriptions.get(), queues, queries, answers.get(), schemas, sockets, codec, caller)),
                 endpoint(
                         PRODUCE,
                         "WRITE on each topic",

@@ -10,6 +10,7 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.japi.function.Function;
 import com.typesafe.config.ConfigFactory;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.actors.subscription.SubscriptionEngine;
 import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.http.auth.OriginRule;
 import io.sluice.http.auth.Tickets;
@@ -87,6 +88,7 @@ final class SocketServer implements AutoCloseable {
                             subscriptions,
                             null,
                             queries,
+                            SubscriptionEngine.ofNothing().memory().answers(),
                             new SchemaRecords(Optional::empty, null),
                             sockets,
                             codec,

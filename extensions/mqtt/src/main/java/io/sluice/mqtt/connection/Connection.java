@@ -20,6 +20,7 @@ import io.netty.handler.codec.mqtt.MqttSubscribeMessage;
 import io.netty.handler.codec.mqtt.MqttUnsubscribeMessage;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
+import io.sluice.actors.subscription.ReaderMemory;
 import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.security.Identity;
 import io.sluice.cluster.security.Security;
@@ -57,6 +58,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements TimedHand
     /** Mosquitto's bridges leave a will below this topic without being asked to. */
     private static final String BRIDGE_STATES = "$SYS/broker/connection/";
 
+    /** The state of a connection, as {@code bench/mqtt.sh --what idle} measures it, and the output that it may always hold. */
+    private static final int STATE_BYTES = (4 << 10) + ReaderMemory.SMALL_BYTES;
+
     final Connections node;
     final LoopConnections loop;
     final Peer peer;
@@ -80,6 +84,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements TimedHand
     private long lastPacketMs;
     private boolean busy;
     private boolean throttled;
+    private boolean hasMemory;
 
     /** Whether the client had a {@code request_percentage} at the last tick. Others need no clock and no lookup. */
     private boolean timed;
@@ -122,9 +127,14 @@ final class Connection extends ChannelInboundHandlerAdapter implements TimedHand
         output = new Output(this, channel, terms);
         loop.add(id, this);
         int holdMs = node.node.quotas().admitConnection(peer.address().getAddress());
+        hasMemory = loop.parts.memory().tryAdmit(STATE_BYTES);
         if (node.metrics.connections.incrementAndGet() > node.limits.connectionsMax()) {
             node.metrics.reached(MqttMetrics.Limit.CONNECTIONS);
             fail(new Reason(Reason.QUOTA_EXCEEDED, "The node has reached sluice.mqtt.connections.max."));
+        } else if (!hasMemory) {
+            fail(new Reason(
+                    Reason.QUOTA_EXCEEDED,
+                    "The node has no memory for another client (" + ReaderMemory.SETTING + ")."));
         } else if (holdMs > 0) {
             Reason refusal = new Reason(
                     Reason.CONNECTION_RATE_EXCEEDED, "The address has exceeded its quota of new connections.");
@@ -431,6 +441,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements TimedHand
         }
         if (terms != null) {
             node.metrics.connections.decrementAndGet();
+        }
+        if (hasMemory) {
+            hasMemory = false;
+            loop.parts.memory().leave(STATE_BYTES);
         }
     }
 

@@ -3,6 +3,7 @@ package io.sluice.system.faults;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -79,6 +80,28 @@ class StalledReadersIT {
             disconnect();
             await().until(() -> metric("sluice_subscription_memory_bytes") == 0);
             assertThat(node.output()).doesNotContain("ERROR");
+        }
+    }
+
+    @Test
+    void anAnswerThatNobodyTakesIsEvictedForAnother(@TempDir Path data) throws Exception {
+        try (SluiceProcess node = SluiceProcess.in(data)
+                .set("sluice.http.send.buffer.bytes", 16_384)
+                .set("sluice.subscription.memory.bytes", 8 << 20)
+                .start()) {
+            base = URI.create(node.http());
+            output = node::output;
+            post("/v1/topics", "{\"name\":\"t\",\"partitions\":1}");
+            post("/v1/topics/t/records", "[{\"value\":\"" + "x".repeat(900_000) + "\"}]");
+            String page = "/v1/topics/t/partitions/0/records?offset=0";
+            Socket first = stall(page, "", 200);
+
+            HttpRequest again = HttpRequest.newBuilder(base.resolve(page)).build();
+            await().until(() ->
+                    client.send(again, HttpResponse.BodyHandlers.discarding()).statusCode() == 200);
+
+            assertThat(metric("sluice_subscription_memory_evicted_total")).isOne();
+            assertThatIOException().isThrownBy(() -> first.getInputStream().readAllBytes());
         }
     }
 

@@ -1,11 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.system.sql;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.system.cluster.Clusters;
 import io.sluice.testing.Seed;
+import java.net.Socket;
+import java.net.URI;
+import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -131,6 +135,34 @@ class SqlLimitsIT {
             assertThat(one.get()).isEqualTo("accepted");
         }
         assertThat(sql.refusal("SELECT * FROM texts")).isEqualTo("accepted");
+    }
+
+    @Test
+    void lookupsWhoseReadersHaveStalledGiveWayToAHealthyOne() throws Exception {
+        // Given more rows than the sockets on their way hold
+        SqlNode node = with(Map.of("sluice.sql.lookups.max", 2, "sluice.sql.lookup.timeout.ms", 600_000));
+        node.run("INSERT INTO texts VALUES " + "('k', 'a'),".repeat(999) + "('k', 'a')");
+        String large = URLEncoder.encode("SELECT LPAD(text, 100000, 'x') FROM texts", UTF_8);
+        URI http = URI.create(node.node().http());
+        try (Socket one = new Socket(http.getHost(), http.getPort());
+                Socket two = new Socket(http.getHost(), http.getPort())) {
+            for (Socket stalled : List.of(one, two)) {
+                String request = "GET /v1/sql/events?sql=" + large + " HTTP/1.1\r\nHost: localhost\r\n\r\n";
+                stalled.getOutputStream().write(request.getBytes(UTF_8));
+                assertThat(stalled.getInputStream().readNBytes(12))
+                        .asString(UTF_8)
+                        .endsWith("200");
+            }
+            await().until(() -> node.node().metric("sluice_sql_lookups") == 2
+                    && node.node().metric("sluice_subscription_memory_bytes") > 0);
+
+            // When
+            await().until(() -> node.refusal("SELECT * FROM texts LIMIT 1").equals("accepted"));
+
+            // Then
+            await().until(() -> node.node().metric("sluice_subscription_memory_evicted_total") > 0);
+        }
+        await().until(() -> node.node().metric("sluice_subscription_memory_bytes") == 0);
     }
 
     @Test

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -42,6 +43,10 @@ public final class Lookups {
     private static final Logger LOG = LoggerFactory.getLogger(Lookups.class);
     private static final Duration IDLE = Duration.ofHours(1);
     private static final Duration TURN = Duration.ofMillis(200);
+
+    /** Within this time the node ends the lookups whose readers have stalled. */
+    private static final Duration SLOT_WAIT = Duration.ofSeconds(5);
+
     private static final int COPIES_KEPT = 100;
     private static final int LATEST_TOPICS = 8;
 
@@ -84,7 +89,7 @@ public final class Lookups {
 
     /** Few requests may take long at once, so that the others get one of the node's connections. */
     public void inSlot(Runnable work) {
-        if (!slots.tryAcquire()) {
+        if (!awaitSlot()) {
             throw new RequestException(
                     Reason.LIMIT, "Too many lookups run on this node: " + limits.describe(Limit.LOOKUPS));
         }
@@ -92,6 +97,15 @@ public final class Lookups {
             work.run();
         } finally {
             slots.release();
+        }
+    }
+
+    private boolean awaitSlot() {
+        try {
+            return limits.get(Limit.LOOKUPS) > 0 && slots.tryAcquire(SLOT_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
         }
     }
 

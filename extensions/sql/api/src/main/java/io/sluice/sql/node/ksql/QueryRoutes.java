@@ -19,6 +19,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.security.Principal;
 import io.sluice.cluster.security.acl.Operation;
+import io.sluice.http.query.HeldRows;
 import io.sluice.http.query.QueryEvent;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Caller;
@@ -126,6 +127,7 @@ final class QueryRoutes {
                 .via(StreamGuard.throttled(caller, QuotaType.FETCH))
                 .via(isFramed ? unchanged : unchanged.keepAlive(http.heartbeat(), () -> Wire.HEARTBEAT))
                 .via(http.streams().<ByteString>flow())
+                .via(HeldRows.of(columns, http.node().subscriptions().memory().answers(), exchange.peer()))
                 .watchTermination((unused, ended) -> {
                     open.put(key, closed);
                     return ended.whenComplete((done, failure) -> open.remove(key));

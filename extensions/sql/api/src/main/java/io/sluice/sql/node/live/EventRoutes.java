@@ -19,6 +19,7 @@ import io.sluice.cluster.quota.QuotaType;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.http.auth.Tickets;
 import io.sluice.http.grant.GrantedQuery;
+import io.sluice.http.query.HeldRows;
 import io.sluice.http.query.QueryEvent;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Caller;
@@ -137,7 +138,8 @@ final class EventRoutes implements Routes {
         return GrantedQuery.open(http.node().service(QueryStreams.class), exchange.caller(), request, position)
                 .prefixAndTail(1)
                 .runWith(Sink.head(), http.system())
-                .thenApply(started -> response(exchange, writer, started.first().get(0), started.second()));
+                .thenApply(started -> response(
+                        exchange, writer, (QueryEvent.Columns) started.first().get(0), started.second()));
     }
 
     private static OptionalLong resume(String last, ObjectNode request) {
@@ -155,7 +157,7 @@ final class EventRoutes implements Routes {
     }
 
     private HttpResponse response(
-            Exchange exchange, EventWriter writer, QueryEvent columns, Source<QueryEvent, ?> rows) {
+            Exchange exchange, EventWriter writer, QueryEvent.Columns columns, Source<QueryEvent, ?> rows) {
         Caller caller = exchange.caller();
         String path = PathPrefix.path(exchange.request());
         ByteString opening = writer.write(columns);
@@ -169,7 +171,8 @@ final class EventRoutes implements Routes {
                 .prependLazy(Source.single(opening))
                 .via(StreamGuard.throttled(caller, QuotaType.FETCH))
                 .keepAlive(http.heartbeat(), () -> EventWriter.HEARTBEAT)
-                .via(http.streams().<ByteString>flow());
+                .via(http.streams().<ByteString>flow())
+                .via(HeldRows.of(columns, http.node().subscriptions().memory().answers(), exchange.peer()));
         return HttpResponse.create()
                 .addHeader(RawHeader.create("Cache-Control", "no-cache"))
                 .addHeader(RawHeader.create("X-Accel-Buffering", "no"))

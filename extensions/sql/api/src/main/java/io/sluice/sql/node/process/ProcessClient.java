@@ -24,6 +24,7 @@ import io.sluice.http.route.Json;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -32,6 +33,7 @@ import java.util.concurrent.atomic.LongAdder;
 /** Reaches the real process. It alone decides whose login a request has. */
 public final class ProcessClient implements SqlProcess {
     private static final long REPORT_EVERY_MS = 200;
+    private static final Duration EVICT_EVERY = Duration.ofMillis(200);
 
     private final Node node;
     private final Engine engine;
@@ -40,6 +42,8 @@ public final class ProcessClient implements SqlProcess {
     private final EngineProxy proxy;
     private final Knowledge knowledge;
     private final Turns turns;
+    private final int lookupsMax;
+    private final AtomicBoolean evicting = new AtomicBoolean();
     private volatile long nextReportMs = Long.MIN_VALUE;
 
     public ProcessClient(Node node, Engine engine, ServiceContext context) {
@@ -51,6 +55,7 @@ public final class ProcessClient implements SqlProcess {
         this.knowledge = new Knowledge(node);
         LongAdder refused = new LongAdder();
         this.turns = new Turns(node.settings().intValue(Turns.SETTING), system.executionContext(), refused);
+        this.lookupsMax = node.settings().intValue("sluice.sql.lookups.max");
         Meters meters = context.meters();
         meters.gauge("sql.requests.waiting", "requests that wait for their turn", turns::waiting);
         meters.counter("sql.requests.refused", "requests refused because too many of their user were waiting", refused);
@@ -64,7 +69,7 @@ public final class ProcessClient implements SqlProcess {
     @Override
     public CompletionStage<JsonNode> call(String path, Access caller, ObjectNode request) {
         Principal user = caller.session().principal();
-        Turns.Turn turn = turns.take(user.toString());
+        Turns.Turn turn = take(user);
         return turn.begun()
                 .thenCompose(begun -> proxy.call(post(path, withLogin(caller, request)), user, ifStopped()))
                 .whenComplete((answer, failure) -> turn.end())
@@ -75,7 +80,7 @@ public final class ProcessClient implements SqlProcess {
     public Source<ByteString, ?> stream(String path, Access caller, ObjectNode request) {
         Principal user = caller.session().principal();
         return Source.fromMaterializer((materializer, attributes) -> {
-            Turns.Turn turn = turns.take(user.toString());
+            Turns.Turn turn = take(user);
             // The answer goes to the reader, or is discarded because the reader has left.
             AtomicBoolean taken = new AtomicBoolean();
             CompletionStage<HttpResponse> answer = turn.begun()
@@ -109,6 +114,24 @@ public final class ProcessClient implements SqlProcess {
     public CompletionStage<JsonNode> ask(String path, ObjectNode request) {
         return proxy.call(post(path, request), Principal.node(node.id()), IfStopped.REFUSE)
                 .thenApply(ProcessClient::body);
+    }
+
+    private Turns.Turn take(Principal user) {
+        Turns.Turn turn = turns.take(user.toString());
+        makeRoom();
+        return turn;
+    }
+
+    /** While requests wait for a turn or for the place of a lookup, readers that have stalled lose theirs. */
+    private void makeRoom() {
+        if (turns.isCrowded(lookupsMax) && !evicting.getAndSet(true)) {
+            node.subscriptions().memory().answers().evictStalledLookups();
+            Runnable again = () -> {
+                evicting.set(false);
+                makeRoom();
+            };
+            system.scheduler().scheduleOnce(EVICT_EVERY, again, system.executionContext());
+        }
     }
 
     /** Asking the supervisor costs a change of threads. It need not hear of every request to know that the process is in use. */

@@ -115,6 +115,11 @@ final class Turns {
                 .min(Comparator.comparingInt(user -> user.running));
     }
 
+    /** Whether more than so many requests run, or some wait. */
+    synchronized boolean isCrowded(int places) {
+        return running > places || waiting() > 0;
+    }
+
     synchronized int waiting() {
         return users.values().stream().mapToInt(user -> user.waiting.size()).sum();
     }
