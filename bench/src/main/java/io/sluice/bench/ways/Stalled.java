@@ -220,12 +220,14 @@ public final class Stalled {
                 "credit", ordered("records", BATCH_RECORDS));
     }
 
+    /** The locks of stalled workers expire again and again, so their node never rests. */
     private void awaitRest() {
+        long end = System.nanoTime() + 30 * SECOND_NS;
         double before;
         do {
             before = server.cpuSeconds();
             LockSupport.parkNanos(SECOND_NS);
-        } while (server.cpuSeconds() - before > RESTING);
+        } while (server.cpuSeconds() - before > RESTING && System.nanoTime() < end);
     }
 
     private double fastestRead() throws IOException {
