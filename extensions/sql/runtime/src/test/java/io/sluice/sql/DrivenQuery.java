@@ -32,12 +32,21 @@ final class DrivenQuery implements AutoCloseable {
     private final TopologyTestDriver driver;
 
     /** The streams {@code l} and {@code r} and the table {@code t} exist. */
-    DrivenQuery(String statement, int cacheBytes, Path folder) {
-        Plan plan = new Planning(Limits.DEFAULT).run("""
+    static Planning sources() {
+        Planning planning = new Planning(Limits.DEFAULT);
+        planning.run("""
                 CREATE STREAM l (k STRING KEY, a INT) WITH (kafka_topic = 'l1', value_format = 'JSON');
                 CREATE STREAM r (k STRING KEY, b INT) WITH (kafka_topic = 'r1', value_format = 'JSON');
                 CREATE TABLE t (k STRING PRIMARY KEY, c INT) WITH (kafka_topic = 't1', value_format = 'JSON');
-                """ + statement).orElseThrow();
+                """);
+        return planning;
+    }
+
+    DrivenQuery(String statement, int cacheBytes, Path folder) {
+        this(sources().run(statement).orElseThrow(), cacheBytes, folder);
+    }
+
+    DrivenQuery(Plan plan, int cacheBytes, Path folder) {
         Environment environment =
                 new Environment(new Formats(null, Limits.DEFAULT), Limits.DEFAULT, counters, false, true);
         driver = new TopologyTestDriver(

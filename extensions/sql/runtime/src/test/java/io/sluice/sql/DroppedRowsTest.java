@@ -37,12 +37,12 @@ class DroppedRowsTest {
                 SESSIONS + "|l|y|{}|85|",
                 STREAMS + "|l|x|{}|74|late",
                 STREAMS + "|l|x|{}|75|",
-                WINDOWS + "|l||{}|100|no_key",
+                WINDOWS + "|l||{}|100|",
                 TABLE + "|l||{}|100|no_key",
                 TABLE + "|t||{}|100|no_key",
                 STREAMS + "|r||{}|100|no_key",
                 STREAMS + "|l||{}|100|",
-                "SELECT c, COUNT(*) FROM t GROUP BY c|t|x|{}|100|no_key",
+                "SELECT c, COUNT(*) FROM t GROUP BY c|t|x|{}|100|",
                 WINDOWS + "|l|x||100|no_value",
                 "SELECT * FROM l WHERE a > 0|l|x||100|no_value",
                 WINDOWS + "|l|x|{|100|unreadable",
@@ -74,13 +74,13 @@ class DroppedRowsTest {
     }
 
     @Test
-    void aLostFractionIsAWarning() {
+    void aFractionInAnIntegerIsUnreadable() {
         try (DrivenQuery query = new DrivenQuery("SELECT a FROM l EMIT CHANGES", 0, folder)) {
             query.write("l", "x", "{\"a\": 1.5}", 0);
             query.write("l", "x", "{\"a\": 2}", 0);
 
-            assertThat(query.rows()).containsExactly("[1]", "[2]");
-            assertThat(query.counts()).isEqualTo(new Counts(0, 0, 1, Map.of()));
+            assertThat(query.rows()).containsExactly("[2]");
+            assertThat(query.counts()).isEqualTo(new Counts(1, 0, 0, Map.of("unreadable", 1L)));
         }
     }
 

@@ -15,7 +15,7 @@ class IdleTimeoutTest {
     @Test
     void theClockClosesAWindowOnlyAfterTheTimeout(@TempDir Path folder) {
         try (DrivenQuery query = new DrivenQuery(
-                "CREATE TABLE o WITH (idle_timeout = '1 minute') AS SELECT k, SUM(a) FROM l WINDOW TUMBLING (SIZE 10 SECONDS) GROUP BY k EMIT FINAL",
+                "CREATE TABLE o WITH (idle_timeout = '1 minute') AS SELECT k, SUM(a) FROM l WINDOW TUMBLING (SIZE 10 SECONDS, GRACE PERIOD 0 SECONDS) GROUP BY k EMIT FINAL",
                 0,
                 folder)) {
             query.write("l", "x", "{\"a\": 2}", 0);
@@ -34,7 +34,7 @@ class IdleTimeoutTest {
     @Test
     void rowsThatWhereRemovesDoNotCloseAWindowEarly(@TempDir Path folder) {
         try (DrivenQuery query = new DrivenQuery(
-                "CREATE TABLE o WITH (idle_timeout = '2 seconds') AS SELECT k, SUM(a) FROM l WINDOW TUMBLING (SIZE 10 SECONDS) WHERE a > 0 GROUP BY k EMIT FINAL",
+                "CREATE TABLE o WITH (idle_timeout = '2 seconds') AS SELECT k, SUM(a) FROM l WINDOW TUMBLING (SIZE 10 SECONDS, GRACE PERIOD 0 SECONDS) WHERE a > 0 GROUP BY k EMIT FINAL",
                 0,
                 folder)) {
             for (int second = 0; second <= 10; second++) {

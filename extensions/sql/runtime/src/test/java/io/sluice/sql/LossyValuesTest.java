@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A value that does not fit its column is read truly, or with a warning, or not at all. */
+/** A value that does not fit its column is read truly or not at all. */
 class LossyValuesTest {
     private record OneSchema(RegisteredSchema schema) implements Registry {
         @Override
@@ -85,9 +85,7 @@ class LossyValuesTest {
         SourceReader reader = new SourceReader(source, formats(format, field), column -> true);
         try {
             Object[] row = reader.value(data);
-            String warning = reader.takeWarning();
-            assertThat(reader.takeWarning()).isNull();
-            return Values.text(row[row.length - 1], column(source)) + (warning == null ? "" : " (warning)");
+            return Values.text(row[row.length - 1], column(source));
         } catch (RowException unreadable) {
             return "error";
         }
@@ -99,19 +97,19 @@ class LossyValuesTest {
             INT | 2147483648 | error
             INT | 3e9 | error
             INT | 2.0 | 2
-            INT | -2.5 | -2 (warning)
-            INT | 1e-999999999 | 0 (warning)
+            INT | -2.5 | error
+            INT | 1e-999999999 | error
             INT | 1e-99999999999 | error
             BIGINT | 9223372036854775807 | 9223372036854775807
             BIGINT | 9223372036854775808 | error
             TIMESTAMP | 18446744073709551617 | error
-            DATE | 1.5 | 1970-01-02 (warning)
-            ARRAY<INT> | [1.5, 2] | [1, 2] (warning)
+            DATE | 1.5 | error
+            ARRAY<INT> | [1.5, 2] | error
             DOUBLE | 1e999 | error
             DOUBLE | "7d" | error
             DOUBLE | "-Infinity" | -Infinity
             STRING | [1,2] | [1, 2]
-            STRING | ["a, b"] | [a, b] (warning)
+            STRING | ["a, b",["c"]] | ["a, b", ["c"]]
             MAP<STRING, INT> | [{"key":"a","value":1}] | {a=1}
             MAP<STRING, INT> | [{"a":1}] | error
             """)
@@ -132,10 +130,10 @@ class LossyValuesTest {
             AVRO | "long" | TIMESTAMP | d00f | 1970-01-01T00:00:01.000
             AVRO | "float" | DECIMAL(12, 10) | cdcccc3d | 0.1000000000
             AVRO | "double" | DECIMAL(2, 1) | 343333333333d33f | 0.3
-            AVRO | "double" | DECIMAL(2, 1) | 000000000000d03f | 0.3 (warning)
-            AVRO | "float" | DECIMAL(2, 1) | 0000803e | 0.3 (warning)
-            PROTOBUF | double | DECIMAL(2, 1) | 0009000000000000d03f | 0.3 (warning)
-            PROTOBUF | uint64 | BIGINT | 0008ffffffffffffffffff01 | -1 (warning)
+            AVRO | "double" | DECIMAL(2, 1) | 000000000000d03f | error
+            AVRO | "float" | DECIMAL(2, 1) | 0000803e | error
+            PROTOBUF | double | DECIMAL(2, 1) | 0009000000000000d03f | error
+            PROTOBUF | uint64 | BIGINT | 0008ffffffffffffffffff01 | error
             PROTOBUF | uint64 | INT | 0008ffffffffffffffffff01 | error
             PROTOBUF | uint64 | DECIMAL(20, 0) | 0008ffffffffffffffffff01 | 18446744073709551615
             PROTOBUF | fixed64 | STRING | 0009ffffffffffffffff | 18446744073709551615
@@ -178,55 +176,22 @@ class LossyValuesTest {
         assertThat(read(format, field, type, data)).isEqualTo(value);
     }
 
-    @ParameterizedTest
-    @CsvSource({"uint64", "fixed64"})
-    void aLargeUnsignedNumberPassesThroughABigint(String field) {
-        Source source = stream("PROTOBUF", "BIGINT");
-        RowWriter writer =
-                formats("PROTOBUF", field).of(source.value().format()).writer(source.valueLayout());
-
-        byte[] data = writer.write(new Object[] {-1L}, 0);
-
-        assertThat(read("PROTOBUF", field, "STRING", data)).isEqualTo("18446744073709551615");
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            repeated bool v_0 = 1; | BOOLEAN | true | 08000801
-            repeated int32 v_0 = 1; | INT | 7 | 08000807
-            repeated int64 v_0 = 1 [packed = true]; | BIGINT | 7 | 0a020007
-            repeated double v_0 = 1; | DOUBLE | 2 | 090000000000000000090000000000000040
-            repeated string v_0 = 1; | STRING | a | 0a000a0161
-            repeated bytes v_0 = 1; | BYTES | AQ== | 0a000a0101
-            enum E { A = 3; B = 4; } repeated E v_0 = 1; | STRING | B | 08030804
-            """)
-    void aNullInARepeatedFieldKeepsItsPlaceAsTheDefault(String field, String type, String value, String hex) {
-        assertThat(HexFormat.of().formatHex(writeAfterNull(field, type, value))).isEqualTo("000000000000" + hex);
-    }
-
     @Test
-    void aRepeatedMessageCannotBeNull() {
-        assertThatThrownBy(() -> writeAfterNull("repeated Int32Value v_0 = 1;", "INT", "7"))
-                .isInstanceOf(RowException.class)
+    void aRepeatedFieldCannotHoldNull() {
+        Source source = stream("PROTOBUF", "ARRAY<INT>");
+        RowWriter writer = formats("PROTOBUF", "repeated int32 v_0 = 1;")
+                .of(source.value().format())
+                .writer(source.valueLayout());
+
+        assertThatThrownBy(() -> writer.write(new Object[] {Arrays.asList(null, 7)}, 0))
                 .hasMessageContaining("cannot hold null");
     }
 
-    private static byte[] writeAfterNull(String field, String type, String value) {
-        Source source = stream("PROTOBUF", "ARRAY<" + type + ">");
-        Object element = TopicText.parse(value, column(source).element());
-        return formats("PROTOBUF", field)
-                .of(source.value().format())
-                .writer(source.valueLayout())
-                .write(new Object[] {Arrays.asList(null, element)}, 0);
-    }
-
     @Test
-    void aKeyThatIsNotUtf8KeepsItsRowWithAWarning() {
+    void aKeyThatIsNotUtf8CannotBeRead() {
         SourceReader reader = new SourceReader(stream("JSON", "INT"), formats("JSON", null), column -> true);
 
-        assertThat(reader.key(new byte[] {-1})).isNotNull();
-        assertThat(reader.takeWarning()).contains("is not UTF-8");
-        assertThat(reader.takeWarning()).isNull();
+        assertThatThrownBy(() -> reader.key(new byte[] {-1})).hasMessageContaining("is not UTF-8");
     }
 
     @ParameterizedTest
@@ -237,6 +202,8 @@ class LossyValuesTest {
             AVRO | {"type":"fixed","name":"F","size":2} | BYTES | AQ== | needs 2 bytes
             PROTOBUF | float | DOUBLE | 1e39 | does not fit
             PROTOBUF | uint32 | BIGINT | -1 | does not fit
+            PROTOBUF | uint64 | BIGINT | -1 | does not fit
+            PROTOBUF | fixed64 | BIGINT | -1 | does not fit
             PROTOBUF | Struct | STRING | [] | must be an object
             PROTOBUF | Value | STRING | `` | is no JSON
             """)

@@ -34,7 +34,7 @@ class PartitionedPlansTest {
     @ValueSource(
             strings = {
                 "SELECT k, COUNT(*) FROM l WINDOW TUMBLING (SIZE 10 MILLISECONDS, GRACE PERIOD 0 SECONDS) GROUP BY k",
-                "SELECT k, COUNT(*) FROM l WINDOW TUMBLING (SIZE 10 MILLISECONDS) GROUP BY k EMIT FINAL",
+                "SELECT k, COUNT(*) FROM l WINDOW TUMBLING (SIZE 10 MILLISECONDS, GRACE PERIOD 0 SECONDS) GROUP BY k EMIT FINAL",
                 "SELECT k, COUNT(*) FROM l WINDOW SESSION (10 MILLISECONDS, GRACE PERIOD 0 SECONDS) GROUP BY k"
             })
     void lateRowsAndRowsFromTheFutureAreCounted(String select) {

@@ -75,6 +75,10 @@ public final class Planning {
         return catalog;
     }
 
+    void store(PersistentQuery query) {
+        catalog = catalog.withQuery(query.id(), query);
+    }
+
     List<String> warnings() {
         return warnings;
     }
@@ -104,7 +108,7 @@ public final class Planning {
                         Settings.DEFAULT,
                         limits,
                         warning -> {})
-                .plan(OptionalLong.empty());
+                .plan(OptionalLong.empty(), Optional.empty());
     }
 
     private Optional<Plan> run(Statement statement) {

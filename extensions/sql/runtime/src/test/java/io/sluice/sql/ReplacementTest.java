@@ -57,6 +57,16 @@ class ReplacementTest {
     }
 
     @Test
+    void onlyAStatementThatChangesSomethingRestartsItsQuery() {
+        String statement = "CREATE OR REPLACE TABLE o AS SELECT a, COUNT(*) AS n FROM s WHERE a > %d GROUP BY a";
+        define("JSON", "a INT");
+        planning.run(statement.formatted(1));
+
+        assertThat(planning.run("\n  " + statement.formatted(1))).isEmpty();
+        assertThat(planning.run(statement.formatted(2))).isPresent();
+    }
+
+    @Test
     void aResultLosesAColumnOnlyWhileItsReadersArePaused() {
         String narrower = "CREATE OR REPLACE STREAM o AS SELECT a FROM s";
         define("JSON", "a INT, b INT");

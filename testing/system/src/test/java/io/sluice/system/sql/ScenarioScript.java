@@ -4,11 +4,9 @@ package io.sluice.system.sql;
 import io.sluice.system.sql.Scenario.Chain;
 import io.sluice.system.sql.Scenario.Trait;
 import io.sluice.testing.oracle.Data;
-import io.sluice.testing.oracle.Query.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,11 +23,10 @@ record ScenarioScript(Scenario scenario, Map<String, String> settings) {
             if (scenario.has(Trait.NO_CACHE)) {
                 statements.add(NO_CACHE);
             }
-            // The format KAFKA cannot hold a key of two columns.
-            boolean hasTwoKeys = Set.of(Kind.STREAM_GROUPS, Kind.TABLE_GROUPS)
-                    .contains(scenario.query().kind());
+            // The format KAFKA can hold neither a key of two columns nor a null.
+            boolean hasGroups = select().contains(" GROUP BY ");
             statements.add("CREATE %s %s%s AS %s"
-                    .formatted(resultType(), result(), hasTwoKeys ? " WITH (key_format = 'JSON')" : "", select()));
+                    .formatted(resultType(), result(), hasGroups ? " WITH (key_format = 'JSON')" : "", select()));
         }
         return String.join(";\n", statements);
     }
@@ -89,7 +86,8 @@ record ScenarioScript(Scenario scenario, Map<String, String> settings) {
             case AGGREGATED_TABLE ->
                 List.of(
                         NO_CACHE,
-                        "CREATE TABLE %s AS SELECT id, %s FROM %s GROUP BY id".formatted(derived(), latest, source),
+                        "CREATE TABLE %s WITH (key_format = 'KAFKA') AS SELECT id, %s FROM %s GROUP BY id"
+                                .formatted(derived(), latest, source),
                         "UNSET 'cache.max.bytes.buffering'");
         };
     }

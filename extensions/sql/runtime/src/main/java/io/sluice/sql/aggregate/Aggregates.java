@@ -5,7 +5,6 @@ import io.sluice.sql.Settings;
 import io.sluice.sql.Settings.Setting;
 import io.sluice.sql.SqlException;
 import io.sluice.sql.aggregate.Collect.Keep;
-import io.sluice.sql.aggregate.Moments.Sums;
 import io.sluice.sql.evaluation.Operand;
 import io.sluice.sql.function.Documentation;
 import io.sluice.sql.type.Kind;
@@ -14,7 +13,6 @@ import io.sluice.sql.type.Values;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -24,9 +22,14 @@ import java.util.stream.Stream;
 public final class Aggregates {
     private static final List<Declaration> ALL = List.of(
             new Declaration(
+                    "APPROX_COUNT_DISTINCT",
+                    call -> countDistinct(call, true),
+                    "Like `COUNT_DISTINCT`, for groups of any size. For a stream it is an estimate from 2,500 values on, with a standard error of 2 %.",
+                    "(value T) -> BIGINT"),
+            new Declaration(
                     "AVG",
-                    call -> new Average(call.expect(1, 1).number(0)),
-                    "The mean of the values that are not null, or 0 if there are none.",
+                    call -> ofNumber(call, Average::new, ExactSums::average),
+                    "The mean of the values that are not null, or null if there are none.",
                     "(number) -> DOUBLE"),
             new Declaration(
                     "COLLECT_LIST",
@@ -42,8 +45,8 @@ public final class Aggregates {
                     "(value T) -> ARRAY<T>"),
             new Declaration(
                     "CORRELATION",
-                    call -> new Moments(call.expect(2, 2).number(0), call.number(1), Sums::correlation),
-                    "Pearson's correlation coefficient of the rows in which neither number is null. It is NaN if"
+                    call -> statistic(call.expect(2, 2), Statistic.CORRELATION),
+                    "Pearson's correlation coefficient of the rows in which neither number is null. It is null if"
                             + " all x or all y are equal.",
                     "(x number, y number) -> DOUBLE"),
             new Declaration(
@@ -55,9 +58,9 @@ public final class Aggregates {
                     "(DISTINCT value T) -> BIGINT"),
             new Declaration(
                     "COUNT_DISTINCT",
-                    Aggregates::countDistinct,
-                    "The number of distinct values that are not null. For a stream it is exact below 2,500, and an"
-                            + " estimate with a standard error of 2 % from there on. For a table it is exact.",
+                    call -> countDistinct(call, false),
+                    "The number of distinct values that are not null. For a stream it keeps a hash of 64 bits for each, so a group holds"
+                            + " 131,000 by default. `COUNT(DISTINCT x)` keeps the values.",
                     "(value T) -> BIGINT"),
             new Declaration(
                     "EARLIEST_BY_OFFSET",
@@ -69,7 +72,7 @@ public final class Aggregates {
             new Declaration(
                     "HISTOGRAM",
                     call -> Multiset.histogram(call.expect(1, 1).input(0, kind -> kind == Kind.STRING)),
-                    "How often each value occurs. It counts the first 1,000 distinct values, and no nulls.",
+                    "How often each value occurs. It counts no nulls.",
                     "(value STRING) -> MAP<STRING, BIGINT>"),
             new Declaration(
                     "LATEST_BY_OFFSET",
@@ -90,19 +93,19 @@ public final class Aggregates {
                     "(value T) -> T"),
             new Declaration(
                     "STDDEV_SAMP",
-                    call -> new Moments(call.expect(1, 1).number(0), null, Sums::variance),
-                    "The sample variance, in spite of its name, as in ksqlDB. It is 0 for fewer than two values.",
+                    call -> statistic(call.expect(1, 1), Statistic.DEVIATION),
+                    "The sample standard deviation. It is null for fewer than two values.",
                     "(number) -> DOUBLE"),
             new Declaration(
                     "STDDEV_SAMPLE",
-                    call -> new Moments(call.expect(1, 1).number(0), null, Sums::deviation),
-                    "The sample standard deviation. It is 0 for fewer than two values.",
+                    call -> statistic(call.expect(1, 1), Statistic.DEVIATION),
+                    "The same as `STDDEV_SAMP`.",
                     "(number) -> DOUBLE"),
             new Declaration(
                     "SUM",
-                    call -> new Sum(call.expect(1, 1).number(0)),
-                    "The sum, or 0 if there are no values. Integers wrap around, and a decimal sum that does not"
-                            + " fit its type is null. Cast the argument to a wider type to avoid both.",
+                    call -> ofNumber(call, Sum::new, ExactSums::sum),
+                    "The sum, or null if there are no values. A decimal gains ten digits before its point.",
+                    "(INTEGER) -> BIGINT",
                     "(number T) -> T"),
             new Declaration(
                     "TOPK",
@@ -115,7 +118,12 @@ public final class Aggregates {
                     "TOPKDISTINCT",
                     call -> top(call.expect(2, 2), true),
                     "The k largest distinct values that are not null, in descending order. Only for streams.",
-                    "(value T, k INTEGER) -> ARRAY<T>"));
+                    "(value T, k INTEGER) -> ARRAY<T>"),
+            new Declaration(
+                    "VAR_SAMP",
+                    call -> statistic(call.expect(1, 1), Statistic.VARIANCE),
+                    "The sample variance. It is null for fewer than two values.",
+                    "(number) -> DOUBLE"));
 
     private record Declaration(
             String name, Function<Arguments, Accumulator> factory, String description, List<String> signatures) {
@@ -147,28 +155,18 @@ public final class Aggregates {
 
     /**
      * @param arguments none for {@code COUNT(*)}
-     * @param overTable whether rows will be taken back
      * @throws SqlException if the arguments do not fit, or the function cannot take a row back
      */
     public static Accumulator create(
-            String upperName,
-            List<Operand> arguments,
-            boolean distinct,
-            boolean overTable,
-            Settings settings,
-            Consumer<String> warnings) {
+            String upperName, List<Operand> arguments, boolean distinct, InputKind source, Settings settings) {
         Declaration declaration =
                 find(upperName).orElseThrow(() -> new SqlException(upperName + " is no aggregate function"));
-        Arguments call = new Arguments(upperName, declaration.usage(), arguments, overTable, settings);
+        Arguments call = new Arguments(upperName, declaration.usage(), arguments, source, settings);
         if (distinct) {
             if (!upperName.equals("COUNT")) {
                 throw new SqlException("DISTINCT works only in COUNT, not in " + upperName);
             }
             return Multiset.distinctCount(call.expect(1, 1).any(0));
-        }
-        if (upperName.equals("STDDEV_SAMP")) {
-            warnings.accept(
-                    "STDDEV_SAMP returns the variance, as in ksqlDB. Use STDDEV_SAMPLE for the standard deviation");
         }
         return declaration.factory().apply(call);
     }
@@ -186,9 +184,21 @@ public final class Aggregates {
                         : call.input(0, kind -> true));
     }
 
-    private static Accumulator countDistinct(Arguments call) {
+    private static Accumulator countDistinct(Arguments call, boolean estimates) {
         Input input = call.expect(1, 1).any(0);
-        return call.overTable() ? Multiset.distinctCount(input) : new DistinctEstimate(input);
+        return call.overTable() ? Multiset.distinctCount(input) : new DistinctHashes(input.canonical(), estimates);
+    }
+
+    private static Accumulator ofNumber(
+            Arguments call, Function<Input, Accumulator> running, Function<Input, Accumulator> exact) {
+        return (call.source() == InputKind.TABLE ? exact : running)
+                .apply(call.expect(1, 1).number(0));
+    }
+
+    private static Accumulator statistic(Arguments call, Statistic statistic) {
+        Input x = call.number(0);
+        Input y = call.count() > 1 ? call.number(1) : null;
+        return call.source() == InputKind.TABLE ? ExactSums.of(x, y, statistic) : new Moments(x, y, statistic);
     }
 
     private static Accumulator collect(Arguments call, Keep keep, Setting limit) {

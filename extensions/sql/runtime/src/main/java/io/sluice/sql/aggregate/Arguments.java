@@ -10,7 +10,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The arguments of one call of an aggregate, and the checks that several aggregates have in common. */
-record Arguments(String function, String usage, List<Operand> operands, boolean overTable, Settings settings) {
+record Arguments(String function, String usage, List<Operand> operands, InputKind source, Settings settings) {
+    boolean overTable() {
+        return source != InputKind.STREAM;
+    }
+
     int count() {
         return operands.size();
     }
@@ -23,7 +27,7 @@ record Arguments(String function, String usage, List<Operand> operands, boolean 
     }
 
     Arguments overStream() {
-        if (overTable) {
+        if (overTable()) {
             throw new SqlException(
                     function
                             + " cannot take back a row that is changed or deleted, so it works only on a stream, not on a table");

@@ -8,7 +8,7 @@ import io.sluice.sql.type.SqlType;
 import io.sluice.sql.type.Values;
 import java.util.List;
 
-/** {@code AVG}. The sum of integers and decimals is exact, so it cannot overflow. Without values the result is 0. */
+/** {@code AVG}. The sum of integers and decimals is exact, so it cannot overflow. */
 final class Average implements Accumulator {
     private final Input input;
     private final SqlType sumType;
@@ -39,30 +39,34 @@ final class Average implements Accumulator {
 
     @Override
     public Object add(Object state, Evaluation row) {
-        return apply(state, input.value(row), 1, row);
+        return apply(state, input.value(row), 1);
     }
 
     @Override
     public Object remove(Object state, Evaluation row) {
-        return apply(state, input.value(row), -1, row);
+        return apply(state, input.value(row), -1);
     }
 
     @Override
     public Object merge(Object earlier, Object later, Evaluation evaluation) {
-        return apply(earlier, sum(later), count(later), evaluation);
+        return apply(earlier, sum(later), count(later));
     }
 
     @Override
     public Object result(Object state) {
-        return count(state) == 0 ? 0.0 : sum(state).doubleValue() / count(state);
+        return count(state) == 0 ? null : sum(state).doubleValue() / count(state);
     }
 
-    private Object apply(Object state, Object value, long rows, Evaluation row) {
+    private Object apply(Object state, Object value, long rows) {
         if (value == null) {
             return state;
         }
         long count = count(state) + rows;
-        return count == 0 ? initial() : List.of(addition.apply(sum(state), value, rows < 0, row.problems()), count);
+        try {
+            return count == 0 ? initial() : List.of(addition.apply(sum(state), value, rows < 0), count);
+        } catch (ArithmeticException overflow) {
+            throw input.overflow(sumType);
+        }
     }
 
     private static Number sum(Object state) {

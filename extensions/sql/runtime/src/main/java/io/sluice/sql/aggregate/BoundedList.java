@@ -30,15 +30,13 @@ final class BoundedList extends AbstractList<Object> {
     }
 
     /**
-     * Inserts a value, unless the list would get too large.
+     * Inserts a value.
      *
      * @param evicted the position of a value that makes room for it, or -1
      */
     void insert(int position, Object value, int evicted, Input input, Evaluation row) {
         long size = Input.size(value);
-        if (!input.admits(bytes + size - (evicted < 0 ? 0 : Input.size(values.get(evicted))), row)) {
-            return;
-        }
+        input.requireSize(bytes + size - (evicted < 0 ? 0 : Input.size(values.get(evicted))), row);
         if (evicted >= 0) {
             remove(evicted);
         }

@@ -2,9 +2,11 @@
 package io.sluice.sql.aggregate;
 
 import io.sluice.sql.Limits.Limit;
+import io.sluice.sql.SqlException;
 import io.sluice.sql.evaluation.Evaluation;
 import io.sluice.sql.evaluation.Evaluator;
 import io.sluice.sql.type.SqlType;
+import io.sluice.sql.type.Values;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.util.Collection;
@@ -22,14 +24,29 @@ record Input(String function, SqlType type, Evaluator evaluator) {
         }
     }
 
-    /** Whether the state of a group may grow to this size. It is stored as one record, so it has a row's limit. */
-    boolean admits(long bytes, Evaluation row) {
-        if (bytes <= row.limits().get(Limit.ROW_BYTES)) {
-            return true;
+    /** The same argument, for an aggregate that tells values apart. */
+    Input canonical() {
+        return new Input(function, type, row -> Values.canonical(evaluator.evaluate(row)));
+    }
+
+    /** The state of a group is stored as one record, so it has a row's limit. */
+    void requireSize(long bytes, Evaluation row) {
+        if (bytes > row.limits().get(Limit.ROW_BYTES)) {
+            throw stop("A group would have " + bytes + " bytes, and "
+                    + row.limits().describe(Limit.ROW_BYTES)
+                    + ". Raise the limit and RESUME the query, or use smaller groups"
+                    + (function.startsWith("COUNT") ? " or APPROX_COUNT_DISTINCT" : ""));
         }
-        String reason = "A value is left out, because its group would have " + bytes + " bytes, and ";
-        row.problems().error(function, reason + row.limits().describe(Limit.ROW_BYTES));
-        return false;
+    }
+
+    /** Leaving the row out would make every later result of its group wrong, so this stops the query. */
+    SqlException stop(String reason) {
+        return new SqlException(function + " cannot go on. " + reason);
+    }
+
+    SqlException overflow(SqlType of) {
+        return stop("Its result does not fit into " + of
+                + ". Create the query again, and CAST the argument to a wider DECIMAL");
     }
 
     /** About the bytes that a value needs in a store. */

@@ -6,7 +6,7 @@ import io.sluice.sql.type.Field;
 import io.sluice.sql.type.SqlType;
 import io.sluice.sql.type.Values;
 import java.util.List;
-import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param y null for a function of one argument
  */
-record Moments(Input x, Input y, ToDoubleFunction<Sums> statistic) implements Accumulator {
+record Moments(Input x, Input y, Statistic statistic) implements Accumulator {
     private static final Sums EMPTY = new Sums(0, 0, 0, 0, 0, 0);
 
     /** Less than this part of a sum of squares, left after a row was taken back, is only the error of rounding. */
@@ -59,21 +59,6 @@ record Moments(Input x, Input y, ToDoubleFunction<Sums> statistic) implements Ac
         private static double squares(double before, double change) {
             return before + change < before * ROUNDING ? 0 : before + change;
         }
-
-        double variance() {
-            return count < 2 ? 0 : xx / (count - 1);
-        }
-
-        double deviation() {
-            return Math.sqrt(variance());
-        }
-
-        double correlation() {
-            if (xx == 0 || yy == 0) {
-                return Double.NaN;
-            }
-            return count == 2 ? Math.signum(xy) : Math.max(-1, Math.min(1, xy / Math.sqrt(xx) / Math.sqrt(yy)));
-        }
     }
 
     @Override
@@ -110,7 +95,8 @@ record Moments(Input x, Input y, ToDoubleFunction<Sums> statistic) implements Ac
 
     @Override
     public Object result(Object state) {
-        return statistic.applyAsDouble(Sums.of(state));
+        Sums sums = Sums.of(state);
+        return statistic.of(sums.count, Double.isFinite(sums.meanX) ? sums.xx : Double.NaN, sums.yy, sums.xy);
     }
 
     private Object apply(Object state, int rows, Evaluation row) {
@@ -119,8 +105,15 @@ record Moments(Input x, Input y, ToDoubleFunction<Sums> statistic) implements Ac
         if (first == null || second == null) {
             return state;
         }
-        return Sums.of(state)
-                .plus(new Sums(rows, first.doubleValue(), second.doubleValue(), 0, 0, 0))
-                .state();
+        Sums before = Sums.of(state);
+        Sums after = before.plus(new Sums(rows, first.doubleValue(), second.doubleValue(), 0, 0, 0));
+        if (!Double.isFinite(after.xx + after.yy)
+                && Double.isFinite(before.xx + before.yy)
+                && DoubleStream.of(before.meanX, before.meanY, first.doubleValue(), second.doubleValue())
+                        .allMatch(Double::isFinite)) {
+            throw x.stop(
+                    "The squares of its values do not fit into DOUBLE. Create the query again, and scale them down");
+        }
+        return after.state();
     }
 }

@@ -17,31 +17,26 @@ import java.util.function.Supplier;
  * The aggregates that count how often each value occurs: {@code HISTOGRAM}, {@code COUNT(DISTINCT x)}, and {@code MIN}
  * and {@code MAX} of a table.
  *
- * @param limit further distinct values are ignored
  * @param summary must not return the map itself
  */
 record Multiset(
         Input input,
-        int limit,
         Supplier<Map<Object, Object>> newMap,
         SqlType resultType,
         Function<Map<Object, Object>, Object> summary)
         implements Accumulator {
-    private static final int HISTOGRAM_ENTRIES = 1_000;
-
     static Multiset histogram(Input input) {
         SqlType type = SqlType.map(SqlType.STRING, SqlType.BIGINT);
-        return new Multiset(input, HISTOGRAM_ENTRIES, HashMap::new, type, HashMap::new);
+        return new Multiset(input, HashMap::new, type, HashMap::new);
     }
 
     static Multiset distinctCount(Input input) {
-        return new Multiset(input, Integer.MAX_VALUE, HashMap::new, SqlType.BIGINT, counts -> (long) counts.size());
+        return new Multiset(input.canonical(), HashMap::new, SqlType.BIGINT, counts -> (long) counts.size());
     }
 
     static Multiset first(Input input, Comparator<Object> order) {
         return new Multiset(
                 input,
-                Integer.MAX_VALUE,
                 () -> new TreeMap<>(order),
                 input.type(),
                 counts -> counts.isEmpty() ? null : counts.keySet().iterator().next());
@@ -112,12 +107,10 @@ record Multiset(
         Long count = (Long) group.counts.get(value);
         if (count != null) {
             group.counts.put(value, count + rows);
-        } else if (group.counts.size() < limit) {
-            long bytes = group.bytes + size(value);
-            if (input.admits(bytes, row)) {
-                group.counts.put(value, rows);
-                group.bytes = bytes;
-            }
+        } else {
+            group.bytes += size(value);
+            input.requireSize(group.bytes, row);
+            group.counts.put(value, rows);
         }
     }
 

@@ -3,27 +3,39 @@ package io.sluice.sql.aggregate;
 
 import io.sluice.sql.evaluation.Evaluation;
 import io.sluice.sql.type.Kind;
-import io.sluice.sql.type.RowException;
 import io.sluice.sql.type.SqlType;
 import java.math.BigDecimal;
 
-/** {@code SUM}, which keeps the type of its argument. A decimal sum is null for as long as it does not fit. */
+/** {@code SUM} as one running number, which is null until the first value. */
 final class Sum implements Accumulator {
+    /** A decimal gains as many digits as an integer does in a {@code BIGINT}. */
+    private static final int MORE_DIGITS = 10;
+
     private final Input input;
+    private final SqlType resultType;
     private final SqlType stateType;
     private final Addition addition;
     private final Object zero;
 
     Sum(Input input) {
         this.input = input;
-        this.stateType = input.type().is(Kind.DECIMAL) ? Addition.exact(input.type()) : input.type();
+        this.resultType = widened(input.type());
+        this.stateType = input.type().is(Kind.DECIMAL) ? Addition.exact(input.type()) : resultType;
         this.addition = Addition.of(stateType);
         this.zero = Addition.zero(stateType);
     }
 
+    static SqlType widened(SqlType type) {
+        return switch (type.kind()) {
+            case INTEGER -> SqlType.BIGINT;
+            case DECIMAL -> SqlType.decimal(type.precision() + MORE_DIGITS, type.scale());
+            default -> type;
+        };
+    }
+
     @Override
     public SqlType resultType() {
-        return input.type();
+        return resultType;
     }
 
     @Override
@@ -33,43 +45,41 @@ final class Sum implements Accumulator {
 
     @Override
     public Object initial() {
-        return zero;
+        return null;
     }
 
     @Override
     public Object add(Object state, Evaluation row) {
-        return apply(state, input.value(row), false, row);
+        return apply(state, input.value(row), false);
     }
 
     @Override
     public Object remove(Object state, Evaluation row) {
-        return apply(state, input.value(row), true, row);
+        return apply(state, input.value(row), true);
     }
 
     @Override
     public Object merge(Object earlier, Object later, Evaluation evaluation) {
-        return apply(earlier, later, false, evaluation);
+        return apply(earlier, later, false);
     }
 
     @Override
     public Object result(Object state) {
-        return fits(state) ? state : null;
+        return state;
     }
 
-    private Object apply(Object state, Object value, boolean subtract, Evaluation row) {
+    private Object apply(Object state, Object value, boolean subtract) {
         if (value == null) {
             return state;
         }
-        Object sum = addition.apply(state, value, subtract, row.problems());
-        if (!fits(sum)) {
-            String reason = RowException.quote(sum) + " does not fit into " + input.type();
-            row.problems().error(input.function(), reason + ". Cast the argument to a DECIMAL with more digits");
+        try {
+            Object sum = addition.apply(state == null ? zero : state, value, subtract);
+            if (sum instanceof BigDecimal decimal && decimal.precision() > resultType.precision()) {
+                throw input.overflow(resultType);
+            }
+            return sum;
+        } catch (ArithmeticException overflow) {
+            throw input.overflow(resultType);
         }
-        return sum;
-    }
-
-    private boolean fits(Object sum) {
-        return addition != Addition.DECIMAL
-                || ((BigDecimal) sum).precision() <= input.type().precision();
     }
 }

@@ -184,7 +184,7 @@ final class MemoryBroker implements Broker, Problems {
 
     @Override
     public void overflow() {
-        // the wrapped value is in the output
+        // An error follows.
     }
 
     @Override

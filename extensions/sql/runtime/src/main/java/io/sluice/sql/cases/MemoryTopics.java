@@ -2,6 +2,7 @@
 package io.sluice.sql.cases;
 
 import io.sluice.sql.Settings;
+import io.sluice.sql.broker.RequestException;
 import io.sluice.sql.plan.Plan;
 import io.sluice.sql.plan.Topics;
 import io.sluice.sql.source.Source;
@@ -30,6 +31,7 @@ import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.TopologyTestDriver;
+import org.apache.kafka.streams.errors.StreamsException;
 import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers;
 
 /** The topics of one case, and the queries between them. All records are in one log, so queries see them in one order. */
@@ -150,7 +152,11 @@ final class MemoryTopics implements Topics, AutoCloseable {
 
     private void pass(ConsumerRecord<byte[], byte[]> record, Run run) {
         run.hasRead = true;
-        run.input.pass(record, run.driver);
+        try {
+            run.input.pass(record, run.driver);
+        } catch (StreamsException stop) {
+            throw new CaseFailure("A query stops: " + RequestException.of(stop).getMessage());
+        }
         run.driver
                 .createOutputTopic(run.sink, new ByteArrayDeserializer(), new ByteArrayDeserializer())
                 .readRecordsToList()

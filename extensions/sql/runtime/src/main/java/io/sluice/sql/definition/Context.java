@@ -18,12 +18,16 @@ public record Context(
         Catalog catalog, Settings settings, Topics topics, Formats formats, Limits limits, Consumer<String> warnings) {
     /** Plans a {@code SELECT} that is no part of a definition. */
     public Plan plan(Query query) {
-        return plan(query, query.emit() == Query.Emit.NOTHING ? Purpose.LOOKUP : Purpose.LIVE, OptionalLong.empty());
+        return plan(
+                query,
+                query.emit() == Query.Emit.NOTHING ? Purpose.LOOKUP : Purpose.LIVE,
+                OptionalLong.empty(),
+                Optional.empty());
     }
 
-    Plan plan(Query query, Purpose purpose, OptionalLong idleTimeout) {
+    Plan plan(Query query, Purpose purpose, OptionalLong idleTimeout, Optional<Plan> replaced) {
         Plan plan = new QueryPlanner(query, purpose, catalog.sourcesByName(), topics, settings, limits, warnings)
-                .plan(idleTimeout);
+                .plan(idleTimeout, replaced);
         if (!new Lineage(catalog).hidingVersions(plan).isEmpty()) {
             warnings.accept("A joined table comes from a query with a cache, which leaves out versions of its rows. "
                     + (purpose == Purpose.LIVE ? "" : "It writes all from now on. ")

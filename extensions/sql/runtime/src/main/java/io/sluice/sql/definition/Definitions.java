@@ -86,9 +86,15 @@ public final class Definitions {
         Plan plan = context.plan(
                 statement.query(),
                 replaced.map(query -> query.plan().purposeOfReplacement()).orElse(Purpose.PERSISTENT),
-                with.duration("IDLE_TIMEOUT"));
+                with.duration("IDLE_TIMEOUT"),
+                replaced.map(PersistentQuery::plan));
         Optional<Source> old = existing(target.name());
         Source sink = new SourceBuilder(context, target, with).sink(plan, old);
+        if (replaced.filter(query ->
+                        query.isDefinedBy(plan, sink, origin) && query.reason().isEmpty())
+                .isPresent()) {
+            return Change.of(catalog, "The " + sink.kind() + " " + sink.name() + " is unchanged");
+        }
         old.ifPresent(source ->
                 Replacement.checkSink(writable(source), sink, ids(query -> query.reads(source) && !query.paused())));
         replaced.ifPresent(query -> Replacement.check(query.plan(), plan));
@@ -139,7 +145,7 @@ public final class Definitions {
 
     private Change insert(Statement.InsertSelect statement) {
         Source sink = writable(catalog.source(statement.target()));
-        Plan plan = context.plan(statement.query(), Purpose.PERSISTENT, OptionalLong.empty())
+        Plan plan = context.plan(statement.query(), Purpose.PERSISTENT, OptionalLong.empty(), Optional.empty())
                 .widenedTo(sink.fields());
         if (sink.isTable() || plan.root().shape().isTable()) {
             throw new SqlException(

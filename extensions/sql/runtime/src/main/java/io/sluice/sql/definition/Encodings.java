@@ -39,10 +39,12 @@ record Encodings(With with, Settings settings, Optional<Source> inherited) {
         }
         boolean wanted = wraps.or(() -> settings.get(Setting.WRAP_SINGLE_VALUES).map(Boolean::valueOf))
                 .orElse(true);
-        return new Encoding(
-                format,
-                columns == 1 && format.canUnwrap() && !(wanted && format.canWrap()),
-                options("VALUE", format, before));
+        Map<String, String> options = options("VALUE", format, before);
+        if (inherited.isPresent() && !format.canUnwrap() && !options.containsKey(Encoding.SCHEMA_ID)) {
+            // A plain field of Protobuf would turn the null of a query into 0.
+            options.putIfAbsent(Encoding.NULLABLE_REPRESENTATION, "OPTIONAL");
+        }
+        return new Encoding(format, columns == 1 && format.canUnwrap() && !(wanted && format.canWrap()), options);
     }
 
     private Optional<Format> standard(Setting setting) {

@@ -127,7 +127,7 @@ public final class Inserts {
 
             @Override
             public void overflow() {
-                // it wraps here as it does in a query
+                // An error follows.
             }
         };
         Expression cast = new Expression(new Node.Cast(column.type()), List.of(expression), expression.position());

@@ -39,6 +39,14 @@ public record PersistentQuery(
         return new PersistentQuery(id, number, origin, plan, sink, inserts, true, Optional.of(because));
     }
 
+    /** Whether a replacement with these parts would change nothing. */
+    boolean isDefinedBy(Plan other, Source target, Origin sender) {
+        return plan.equals(other)
+                && sink.equals(target)
+                && origin.owner().equals(sender.owner())
+                && origin.login().equals(sender.login());
+    }
+
     /** What it is called in its login, and in the names of its group and its internal topics. */
     public String job() {
         return Long.toString(number);

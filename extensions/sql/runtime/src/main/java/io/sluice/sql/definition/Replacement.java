@@ -114,7 +114,13 @@ final class Replacement {
                         startsWith(((Step.Aggregate) after.get(i)).calls(), aggregate.calls()),
                         "the aggregates, except by adding some at the end");
                 require(
-                        !aggregate.input().shape().isTable() || aggregate.equals(after.get(i)),
+                        !aggregate.input().shape().isTable()
+                                || (aggregate
+                                                .input()
+                                                .equals(after.get(i).inputs().get(0))
+                                        && aggregate
+                                                .expressions()
+                                                .equals(after.get(i).expressions())),
                         "WHERE or the aggregates over a table, because a row that is taken back must be the one that was added");
             }
             checkOperands(before.get(i), after.get(i));

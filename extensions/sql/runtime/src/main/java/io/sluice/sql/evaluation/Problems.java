@@ -19,7 +19,7 @@ public interface Problems {
     /** @param place the expression, or the topic, partition and offset of the record */
     void error(String place, String reason);
 
-    /** An integer wrapped around. The row continues with the wrapped value. */
+    /** A number did not fit its type. An {@link #error} follows. */
     void overflow();
 
     /** The row continues, but its result may not be what was meant. */

@@ -9,15 +9,18 @@ import io.sluice.sql.syntax.Operator;
 import io.sluice.sql.type.Coercion;
 import io.sluice.sql.type.Decimals;
 import io.sluice.sql.type.Kind;
+import io.sluice.sql.type.Numbers;
 import io.sluice.sql.type.RowException;
 import io.sluice.sql.type.SqlType;
+import io.sluice.sql.type.Values;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.nio.ByteBuffer;
 import java.util.function.BinaryOperator;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.LongBinaryOperator;
 
-/** The operators on numbers, and {@code +} on text. Integers wrap as in Java, and each overflow is counted. */
+/** The operators on numbers, and those that join text. A null operand gives null, and a result that does not fit is an error. */
 final class Arithmetic {
     private Arithmetic() {}
 
@@ -30,13 +33,7 @@ final class Arithmetic {
         if (operator == Operator.ADD
                 && left.type().is(Kind.STRING)
                 && right.type().is(Kind.STRING)) {
-            return new Operand(SqlType.STRING, row -> {
-                // a null becomes the text "null", as in ksqlDB
-                String a = String.valueOf(left.evaluator().evaluate(row));
-                String b = String.valueOf(right.evaluator().evaluate(row));
-                row.requireSize((long) a.length() + b.length());
-                return a.concat(b);
-            });
+            return concatenate(left, right);
         }
         if (!left.type().kind().isNumber() || !right.type().kind().isNumber()) {
             throw new SqlException("The operator " + operator.symbol() + " does not take " + left.type() + " and "
@@ -51,13 +48,32 @@ final class Arithmetic {
         };
     }
 
+    static Operand concatenate(Operand left, Operand right) {
+        SqlType type = Coercion.common(left.type(), right.type())
+                .filter(common -> common.is(Kind.STRING) || common.is(Kind.BYTES))
+                .orElseThrow(() -> new SqlException(
+                        "The operator || does not take " + left.type() + " and " + right.type() + ". Use CAST"));
+        return binary(type, left, right, (a, b, row) -> {
+            if (a instanceof String text) {
+                row.requireSize((long) text.length() + ((String) b).length());
+                return text.concat((String) b);
+            }
+            int size = Values.bytes(a).length + Values.bytes(b).length;
+            row.requireSize(size);
+            return ByteBuffer.allocate(size)
+                    .put(Values.bytes(a))
+                    .put(Values.bytes(b))
+                    .rewind();
+        });
+    }
+
     static Operand negate(Operand operand) {
         SqlType type = operand.type();
         Evaluator inner = operand.evaluator();
         return switch (type.kind()) {
             case INTEGER, BIGINT -> of(Operator.SUBTRACT, Operand.constant(SqlType.INTEGER, 0), operand);
-            case DOUBLE -> new Operand(type, row -> -(double) NullOperand.require(inner.evaluate(row)));
-            case DECIMAL -> new Operand(type, row -> ((BigDecimal) NullOperand.require(inner.evaluate(row))).negate());
+            case DOUBLE -> new Operand(type, row -> inner.evaluate(row) instanceof Double x ? -x : null);
+            case DECIMAL -> new Operand(type, row -> inner.evaluate(row) instanceof BigDecimal x ? x.negate() : null);
             default -> throw new SqlException("The operator - does not take " + type);
         };
     }
@@ -65,18 +81,19 @@ final class Arithmetic {
     private static Operand binary(SqlType type, Operand left, Operand right, Operation operation) {
         Evaluator first = left.evaluator();
         Evaluator second = right.evaluator();
-        return new Operand(
-                type,
-                row -> operation.apply(
-                        NullOperand.require(first.evaluate(row)), NullOperand.require(second.evaluate(row)), row));
+        return new Operand(type, row -> {
+            Object a = first.evaluate(row);
+            Object b = second.evaluate(row);
+            return a == null || b == null ? null : operation.apply(a, b, row);
+        });
     }
 
-    private static LongBinaryOperator wrapping(Operator operator) {
+    private static LongBinaryOperator exact(Operator operator) {
         return switch (operator) {
-            case ADD -> (a, b) -> a + b;
-            case SUBTRACT -> (a, b) -> a - b;
-            case MULTIPLY -> (a, b) -> a * b;
-            case DIVIDE -> (a, b) -> a / divisor(b);
+            case ADD -> Math::addExact;
+            case SUBTRACT -> Math::subtractExact;
+            case MULTIPLY -> Math::multiplyExact;
+            case DIVIDE -> (a, b) -> Math.divideExact(a, divisor(b));
             default -> (a, b) -> a % divisor(b);
         };
     }
@@ -89,33 +106,18 @@ final class Arithmetic {
     }
 
     private static Operation integers(Operator operator) {
-        LongBinaryOperator operation = wrapping(operator);
-        return (a, b, row) -> {
-            long exact = operation.applyAsLong((int) a, (int) b);
-            if (exact != (int) exact) {
-                row.problems().overflow();
-            }
-            return (int) exact;
-        };
+        LongBinaryOperator operation = exact(operator);
+        return (a, b, row) -> Numbers.toInt(operation.applyAsLong((int) a, (int) b));
     }
 
     private static Operation longs(Operator operator) {
-        LongBinaryOperator operation = wrapping(operator);
-        return (first, second, row) -> {
-            long a = ((Number) first).longValue();
-            long b = ((Number) second).longValue();
-            long result = operation.applyAsLong(a, b);
-            boolean wrapped = switch (operator) {
-                case ADD -> ((a ^ result) & (b ^ result)) < 0;
-                case SUBTRACT -> ((a ^ b) & (a ^ result)) < 0;
-                case MULTIPLY -> Math.multiplyHigh(a, b) != result >> 63;
-                case DIVIDE -> a == Long.MIN_VALUE && b == -1;
-                default -> false;
-            };
-            if (wrapped) {
-                row.problems().overflow();
+        LongBinaryOperator operation = exact(operator);
+        return (a, b, row) -> {
+            try {
+                return operation.applyAsLong(((Number) a).longValue(), ((Number) b).longValue());
+            } catch (ArithmeticException overflow) {
+                throw RowException.overflow(a + " " + operator.symbol() + " " + b, SqlType.BIGINT);
             }
-            return result;
         };
     }
 
@@ -124,10 +126,23 @@ final class Arithmetic {
             case ADD -> (a, b) -> a + b;
             case SUBTRACT -> (a, b) -> a - b;
             case MULTIPLY -> (a, b) -> a * b;
-            case DIVIDE -> (a, b) -> a / b;
-            default -> (a, b) -> a % b;
+            case DIVIDE -> (a, b) -> a / divisor(a, b);
+            default -> (a, b) -> a % divisor(a, b);
         };
-        return (a, b, row) -> operation.applyAsDouble(((Number) a).doubleValue(), ((Number) b).doubleValue());
+        return (first, second, row) -> {
+            double a = ((Number) first).doubleValue();
+            double b = ((Number) second).doubleValue();
+            double result = operation.applyAsDouble(a, b);
+            if (Double.isInfinite(result) && Double.isFinite(a) && Double.isFinite(b)) {
+                throw RowException.overflow(a + " " + operator.symbol() + " " + b, SqlType.DOUBLE);
+            }
+            return result;
+        };
+    }
+
+    private static double divisor(double dividend, double value) {
+        divisor(value == 0 && !Double.isNaN(dividend) ? 0 : 1);
+        return value;
     }
 
     private static Operand decimals(Operator operator, Operand left, Operand right) {

@@ -26,7 +26,7 @@ final class Comparison {
         }
         UnaryOperator<Object> first = conversion(left, type);
         UnaryOperator<Object> second = conversion(right, type);
-        BiPredicate<Object, Object> test = type.is(Kind.DOUBLE) ? doubles(operator) : others(operator, type);
+        BiPredicate<Object, Object> test = test(operator, type);
         return (a, b) -> a != null && b != null && test.test(first.apply(a), second.apply(b));
     }
 
@@ -65,20 +65,8 @@ final class Comparison {
         }
     }
 
-    private static BiPredicate<Object, Object> doubles(Operator operator) {
-        return switch (operator) {
-            case EQUAL -> (a, b) -> (double) a == (double) b;
-            case NOT_EQUAL -> (a, b) -> (double) a != (double) b;
-            case LESS -> (a, b) -> (double) a < (double) b;
-            case LESS_OR_EQUAL -> (a, b) -> (double) a <= (double) b;
-            case GREATER -> (a, b) -> (double) a > (double) b;
-            default -> (a, b) -> (double) a >= (double) b;
-        };
-    }
-
-    private static BiPredicate<Object, Object> others(Operator operator, SqlType type) {
-        BiPredicate<Object, Object> equal =
-                type.is(Kind.DECIMAL) ? (a, b) -> Values.compare(a, b) == 0 : Object::equals;
+    private static BiPredicate<Object, Object> test(Operator operator, SqlType type) {
+        BiPredicate<Object, Object> equal = type.is(Kind.DECIMAL) ? (a, b) -> Values.compare(a, b) == 0 : Values::equal;
         return switch (operator) {
             case EQUAL -> equal;
             case NOT_EQUAL -> equal.negate();

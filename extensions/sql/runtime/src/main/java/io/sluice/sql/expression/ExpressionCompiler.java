@@ -8,6 +8,7 @@ import io.sluice.sql.Spelling;
 import io.sluice.sql.SqlException;
 import io.sluice.sql.aggregate.Accumulator;
 import io.sluice.sql.aggregate.Aggregates;
+import io.sluice.sql.aggregate.InputKind;
 import io.sluice.sql.evaluation.Argument;
 import io.sluice.sql.evaluation.Evaluation;
 import io.sluice.sql.evaluation.Evaluator;
@@ -19,6 +20,7 @@ import io.sluice.sql.syntax.Node;
 import io.sluice.sql.syntax.Operator;
 import io.sluice.sql.type.Coercion;
 import io.sluice.sql.type.Field;
+import io.sluice.sql.type.RowException;
 import io.sluice.sql.type.SqlType;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -57,13 +59,12 @@ public final class ExpressionCompiler {
         return new Projection(expressions.stream().map(this::column).toList());
     }
 
-    /** @param overTable whether rows are also taken back */
-    public Accumulator aggregate(Expression expression, boolean overTable, Settings settings) {
+    public Accumulator aggregate(Expression expression, InputKind input, Settings settings) {
         Node.Call call = (Node.Call) expression.node();
         try {
             List<Operand> arguments =
                     expression.operands().stream().map(this::column).toList();
-            return Aggregates.create(call.function(), arguments, call.distinct(), overTable, settings, warnings);
+            return Aggregates.create(call.function(), arguments, call.distinct(), input, settings);
         } catch (SqlException mistake) {
             throw mistake.at(expression.position());
         }
@@ -157,6 +158,7 @@ public final class ExpressionCompiler {
                         .toList());
             case ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER ->
                 Arithmetic.of(operator, compile(operands.get(0)), compile(operands.get(1)));
+            case CONCATENATE -> Arithmetic.concatenate(compile(operands.get(0)), compile(operands.get(1)));
             case NEGATE -> Arithmetic.negate(compile(operands.get(0)));
             case SUBSCRIPT -> Nested.subscript(compile(operands.get(0)), compile(operands.get(1)));
             case ARRAY -> Nested.array(parts(operands));
@@ -266,9 +268,10 @@ public final class ExpressionCompiler {
         public Object evaluate(Evaluation evaluation) {
             try {
                 return inner.evaluate(evaluation);
-            } catch (NullOperand expected) {
-                return null;
             } catch (RuntimeException failure) {
+                if (failure instanceof RowException unfit && unfit.isOverflow()) {
+                    evaluation.problems().overflow();
+                }
                 place = place == null ? expression.brief() : place;
                 evaluation
                         .problems()

@@ -28,9 +28,11 @@ final class Like {
         Evaluator subject = operands.get(0).evaluator();
         Evaluator patterns = operands.get(1).evaluator();
         return new Operand(SqlType.BOOLEAN, row -> {
-            String text = (String) NullOperand.require(subject.evaluate(row));
-            String pattern = (String) NullOperand.require(patterns.evaluate(row));
-            return matches(text, known == null ? parse(pattern, escape) : known, row);
+            String text = (String) subject.evaluate(row);
+            String pattern = (String) patterns.evaluate(row);
+            return text == null || pattern == null
+                    ? null
+                    : matches(text, known == null ? parse(pattern, escape) : known, row);
         });
     }
 

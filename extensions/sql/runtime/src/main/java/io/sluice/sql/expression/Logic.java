@@ -13,28 +13,31 @@ import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.ToIntFunction;
 
-/** {@code AND}, {@code OR}, {@code NOT} and {@code CASE}. They evaluate no more than decides the result. */
+/** {@code AND}, {@code OR}, {@code NOT} and {@code CASE}, in which null means unknown. They evaluate no more than decides the result. */
 final class Logic {
     private Logic() {}
 
     static Operand of(Operator operator, List<Operand> operands) {
         Evaluator[] parts = evaluators(operands);
         if (operator == Operator.NOT) {
-            return new Operand(SqlType.BOOLEAN, row -> !holds(parts[0], row));
+            return new Operand(SqlType.BOOLEAN, row -> parts[0].evaluate(row) instanceof Boolean truth ? !truth : null);
         }
         boolean decisive = operator == Operator.OR;
         return new Operand(SqlType.BOOLEAN, row -> {
+            boolean isUnknown = false;
             for (Evaluator part : parts) {
-                if (holds(part, row) == decisive) {
+                if (!(part.evaluate(row) instanceof Boolean truth)) {
+                    isUnknown = true;
+                } else if (truth == decisive) {
                     return decisive;
                 }
             }
-            return !decisive;
+            return isUnknown ? null : !decisive;
         });
     }
 
     private static boolean holds(Evaluator condition, Evaluation row) {
-        return (boolean) NullOperand.require(condition.evaluate(row));
+        return Boolean.TRUE.equals(condition.evaluate(row));
     }
 
     static Operand searchedCase(List<Operand> operands) {

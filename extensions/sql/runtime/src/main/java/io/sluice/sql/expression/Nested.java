@@ -104,8 +104,7 @@ final class Nested {
         }
         Evaluator position = index.evaluator();
         return new Operand(type.element(), row -> {
-            if (inner.evaluate(row) instanceof List<?> list
-                    && NullOperand.require(position.evaluate(row)) instanceof Number number) {
+            if (inner.evaluate(row) instanceof List<?> list && position.evaluate(row) instanceof Number number) {
                 long at = number.longValue() < 0 ? list.size() + number.longValue() : number.longValue() - 1;
                 return at >= 0 && at < list.size() ? list.get((int) at) : null;
             }

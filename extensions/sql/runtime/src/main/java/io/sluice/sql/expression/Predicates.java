@@ -6,6 +6,7 @@ import io.sluice.sql.evaluation.Operand;
 import io.sluice.sql.syntax.Operator;
 import io.sluice.sql.type.Kind;
 import io.sluice.sql.type.SqlType;
+import io.sluice.sql.type.Values;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -14,7 +15,7 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 
-/** The tests of values. Each is true or false, never null, and evaluates its subject once. */
+/** The tests of values. Each evaluates its subject once, and is null if a null leaves its result unknown. */
 final class Predicates {
     private Predicates() {}
 
@@ -26,7 +27,11 @@ final class Predicates {
         BiPredicate<Object, Object> holds = Comparison.of(operator, sides.get(0), sides.get(1));
         Evaluator left = sides.get(0).evaluator();
         Evaluator right = sides.get(1).evaluator();
-        return test(row -> holds.test(left.evaluate(row), right.evaluate(row)));
+        return test(row -> known(holds, left.evaluate(row), right.evaluate(row)));
+    }
+
+    private static Boolean known(BiPredicate<Object, Object> holds, Object a, Object b) {
+        return a == null || b == null ? null : holds.test(a, b);
     }
 
     static Operand distinct(List<Operand> sides) {
@@ -56,7 +61,12 @@ final class Predicates {
         Evaluator high = operands.get(2).evaluator();
         return test(row -> {
             Object value = subject.evaluate(row);
-            return above.test(value, low.evaluate(row)) && below.test(value, high.evaluate(row));
+            Boolean isAbove = known(above, value, low.evaluate(row));
+            if (Boolean.FALSE.equals(isAbove)) {
+                return false;
+            }
+            Boolean isBelow = known(below, value, high.evaluate(row));
+            return Boolean.TRUE.equals(isBelow) ? isAbove : isBelow;
         });
     }
 
@@ -66,7 +76,7 @@ final class Predicates {
         // a decimal in a row may have fewer zeros at its end than its type, and 0.0 equals -0.0
         UnaryOperator<Object> normal = switch (type.kind()) {
             case DECIMAL -> value -> value == null ? null : ((BigDecimal) value).stripTrailingZeros();
-            case DOUBLE -> value -> value == null ? null : (Object) ((double) value + 0.0);
+            case DOUBLE -> Values::canonical;
             default -> UnaryOperator.identity();
         };
         Set<Object> constants = new HashSet<>();
@@ -82,13 +92,19 @@ final class Predicates {
         return test(row -> {
             Object value = normal.apply(subject.evaluate(row));
             if (value == null) {
-                return false;
+                return null;
+            } else if (constants.contains(value)) {
+                return true;
             }
-            boolean found = constants.contains(value);
-            for (int i = 0; !found && i < others.size(); i++) {
-                found = value.equals(normal.apply(others.get(i).evaluate(row)));
+            boolean isUnknown = constants.contains(null);
+            for (Evaluator other : others) {
+                Object candidate = normal.apply(other.evaluate(row));
+                if (value.equals(candidate)) {
+                    return true;
+                }
+                isUnknown |= candidate == null;
             }
-            return found;
+            return isUnknown ? null : false;
         });
     }
 }

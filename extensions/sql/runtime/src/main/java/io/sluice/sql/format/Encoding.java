@@ -20,6 +20,11 @@ public record Encoding(Format format, boolean bare, Map<String, String> options)
         options = Map.copyOf(options);
     }
 
+    /** Whether a key keeps a column that is null. A bare null would be a record without a key, except in JSON. */
+    public boolean holdsNull() {
+        return format.canUnwrap() ? !bare || format == Format.JSON : options.containsKey(NULLABLE_REPRESENTATION);
+    }
+
     public Optional<String> option(String name) {
         return Optional.ofNullable(options.get(name));
     }

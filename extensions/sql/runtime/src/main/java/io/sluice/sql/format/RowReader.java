@@ -14,9 +14,4 @@ public interface RowReader {
      * @throws RowException if the data cannot be read
      */
     boolean read(byte[] data, Object[] row, int offset);
-
-    /** What a value has lost in the reads since the last call, or null if none has lost anything. */
-    default String takeWarning() {
-        return null;
-    }
 }

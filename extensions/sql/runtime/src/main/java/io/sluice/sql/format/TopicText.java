@@ -15,7 +15,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.Base64;
-import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** A value that is not nested, as the text formats hold it: times are numbers, and bytes are base64. No value is null. */
@@ -46,10 +45,10 @@ public final class TopicText {
         try {
             return switch (type.kind()) {
                 case STRING -> text;
-                case BOOLEAN -> parseBoolean(text.trim());
+                case BOOLEAN -> Casts.parseBoolean(text.trim());
+                case DOUBLE -> Casts.parseDouble(text.trim());
                 case INTEGER -> Integer.valueOf(text.trim());
                 case BIGINT -> Long.valueOf(text.trim());
-                case DOUBLE -> parseDouble(text.trim());
                 case DECIMAL -> Decimals.parse(text, type, RoundingMode.UNNECESSARY);
                 case BYTES ->
                     ByteBuffer.wrap(
@@ -64,18 +63,6 @@ public final class TopicText {
             throw new RowException(
                     RowException.quote(text) + " is no " + type + (type.is(Kind.BYTES) ? " in base64" : ""));
         }
-    }
-
-    private static boolean parseBoolean(String text) {
-        return switch (text.toLowerCase(Locale.ROOT)) {
-            case "true", "t", "yes", "y", "on", "1" -> true;
-            case "false", "f", "no", "n", "off", "0" -> false;
-            default -> throw new IllegalArgumentException();
-        };
-    }
-
-    private static double parseDouble(String text) {
-        return text.endsWith("Infinity") || text.endsWith("NaN") ? Double.parseDouble(text) : Casts.parseDouble(text);
     }
 
     /** @param number days for a {@code DATE}, and milliseconds for the others */

@@ -16,7 +16,6 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.BiConsumer;
@@ -41,21 +40,17 @@ final class ArrayFunctions {
                 .overload(
                         "(array ARRAY<T>) -> INTEGER",
                         strict((e, v) -> list(v[0]).size()));
-        group.define(
-                        "ARRAY_CONTAINS",
-                        "Tells whether the array has the value, which may be null. A null array gives false.")
+        group.define("ARRAY_CONTAINS", "Tells whether the array has the value, which may be null.")
                 .overload(
                         "(array ARRAY<T>, value T) -> BOOLEAN",
-                        nullable((e, v) -> v[0] != null
-                                && list(v[0]).stream().anyMatch(element -> Objects.equals(element, v[1]))));
+                        nullable((e, v) -> v[0] == null
+                                ? null
+                                : list(v[0]).stream().anyMatch(element -> Values.equal(element, v[1]))));
         group.define("ARRAY_MAX", "Returns the largest element that is not null, or null if there is none.")
                 .overload("(array ARRAY<PRIMITIVE>) -> PRIMITIVE", strict((e, v) -> extreme(list(v[0]), 1)));
         group.define("ARRAY_MIN", "Returns the smallest element that is not null, or null if there is none.")
                 .overload("(array ARRAY<PRIMITIVE>) -> PRIMITIVE", strict((e, v) -> extreme(list(v[0]), -1)));
-        group.define(
-                        "ARRAY_JOIN",
-                        "Joins the elements as text. A null element is written as `null`, and a null delimiter is"
-                                + " empty.")
+        group.define("ARRAY_JOIN", "Joins the elements as text. Nulls are skipped, and a null delimiter is empty.")
                 .overload("(array ARRAY<PRIMITIVE>, [delimiter STRING = ',']) -> STRING", ArrayFunctions::join);
     }
 
@@ -72,7 +67,7 @@ final class ArrayFunctions {
         group.define(
                         "SLICE",
                         "Returns the elements between two positions, including both. The first position is 1. A null"
-                                + " position stands for that end of the array, and one outside the array gives null.")
+                                + " position stands for that end of the array, and so does one beyond it.")
                 .overload(
                         "(array ARRAY<T>, from INTEGER, to INTEGER) -> ARRAY<T>",
                         nullable((e, v) -> v[0] == null ? null : slice(list(v[0]), (Integer) v[1], (Integer) v[2])));
@@ -114,7 +109,9 @@ final class ArrayFunctions {
             }
             StringJoiner text = new StringJoiner(v[1] == null ? "" : (String) v[1]);
             for (Object element : list(v[0])) {
-                evaluation.requireSize(text.add(Values.text(element, type)).length());
+                if (element != null) {
+                    evaluation.requireSize(text.add(Values.text(element, type)).length());
+                }
             }
             return text.toString();
         });
@@ -135,7 +132,7 @@ final class ArrayFunctions {
         return array == null
                 ? null
                 : array.stream()
-                        .filter(element -> !Objects.equals(element, value))
+                        .filter(element -> !Values.equal(element, value))
                         .toList();
     }
 
@@ -156,11 +153,8 @@ final class ArrayFunctions {
     }
 
     private static List<Object> slice(List<Object> array, Integer from, Integer to) {
-        int first = from == null ? 1 : from;
-        int last = to == null ? array.size() : to;
-        return first < 1 || last > array.size() || first - 1 > last
-                ? null
-                : new ArrayList<>(array.subList(first - 1, last));
+        int last = to == null ? array.size() : Math.clamp(to, 0, array.size());
+        return new ArrayList<>(array.subList(from == null ? 0 : Math.clamp(from - 1L, 0, last), last));
     }
 
     private static Implementation series(LongFunction<Object> element) {

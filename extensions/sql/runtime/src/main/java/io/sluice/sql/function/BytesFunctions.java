@@ -13,6 +13,8 @@ import io.sluice.sql.type.SqlType;
 import io.sluice.sql.type.Values;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
@@ -143,13 +145,28 @@ final class BytesFunctions {
             byte[] bytes = switch (encoding) {
                 case HEX -> HexFormat.of().parseHex(hexDigits(text));
                 case UTF8 -> text.getBytes(UTF_8);
-                case ASCII -> text.getBytes(US_ASCII);
+                case ASCII -> ascii(text);
                 case BASE64 -> Base64.getDecoder().decode(standardBase64(text));
             };
             evaluation.requireSize(bytes.length);
             return bytes;
         } catch (IllegalArgumentException malformed) {
             throw new RowException(RowException.quote(text) + " is not valid " + encoding);
+        }
+    }
+
+    private static byte[] ascii(String text) {
+        if (!US_ASCII.newEncoder().canEncode(text)) {
+            throw new RowException(RowException.quote(text) + " is not ASCII");
+        }
+        return text.getBytes(US_ASCII);
+    }
+
+    private static String text(byte[] bytes, Charset charset) {
+        try {
+            return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+        } catch (CharacterCodingException malformed) {
+            throw new RowException(RowException.quote(new String(bytes, charset)) + " is not " + charset);
         }
     }
 
@@ -169,8 +186,8 @@ final class BytesFunctions {
     private static String encode(Evaluation evaluation, byte[] bytes, TextEncoding encoding, HexFormat hex) {
         String text = switch (encoding) {
             case HEX -> hex.formatHex(bytes);
-            case UTF8 -> new String(bytes, UTF_8);
-            case ASCII -> new String(bytes, US_ASCII);
+            case UTF8 -> text(bytes, UTF_8);
+            case ASCII -> text(bytes, US_ASCII);
             case BASE64 -> Base64.getEncoder().encodeToString(bytes);
         };
         evaluation.requireSize(text.length());

@@ -8,12 +8,13 @@ import java.text.SimpleDateFormat;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.Calendar;
 import java.util.Date;
 import java.util.Locale;
 import java.util.TimeZone;
 import java.util.regex.Pattern;
 
-/** The pattern of {@code PARSE_DATE}, which ksqlDB reads leniently, unlike all others. Threads may share it. */
+/** The pattern of {@code PARSE_DATE}, which is that of {@link SimpleDateFormat} in ksqlDB, unlike all others. Threads may share it. */
 final class DatePattern {
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
     private static final Pattern QUOTED_OR_WEEK_YEAR = Pattern.compile("'[^']*'|Y");
@@ -29,6 +30,12 @@ final class DatePattern {
                             .matcher(pattern)
                             .replaceAll(part -> part.group().equals("Y") ? "y" : "$0"),
                     Locale.US);
+            // The default calendar is Julian before 1582, and would move those dates.
+            format.setCalendar(new Calendar.Builder()
+                    .setCalendarType("iso8601")
+                    .setLocale(Locale.US)
+                    .setLenient(false)
+                    .build());
         } catch (IllegalArgumentException malformed) {
             throw new RowException(RowException.quote(pattern) + " is no date pattern: " + malformed.getMessage());
         }

@@ -2,6 +2,7 @@
 package io.sluice.sql.function;
 
 import static io.sluice.sql.function.Implementation.nullable;
+import static io.sluice.sql.function.Implementation.strict;
 import static io.sluice.sql.function.Implementation.unary;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -23,17 +24,17 @@ import io.sluice.sql.type.RowException;
 import io.sluice.sql.type.SqlType;
 import java.math.BigDecimal;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Functions on strings that contain JSON. */
 final class JsonFunctions {
-    /** Numbers keep their digits. Text after the first value is ignored, as in ksqlDB. */
+    /** Numbers keep their digits. */
     private static final ObjectReader READER = JsonMapper.builder()
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS, DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .build()
             .reader();
@@ -48,15 +49,15 @@ final class JsonFunctions {
                         "EXTRACTJSONFIELD",
                         "Returns the value at a path such as `$.items[0].name` or `$[\"a.b\"]`, or null if there is"
                                 + " none. Arrays start at 0, and there are no wildcards. A string loses its quotes."
-                                + " Other values are JSON, so JSON's null becomes the text `null`.")
+                                + " JSON's null gives null, and other values are JSON.")
                 .overload(
                         "(json STRING, path STRING) -> STRING",
                         call -> call.parse(1, JsonPath::parse)
                                 .strict((e, v) -> text(((JsonPath) v[1]).find(read((String) v[0])))));
-        group.define("IS_JSON_STRING", "Tells whether the text begins with a JSON value. Null gives false.")
+        group.define("IS_JSON_STRING", "Tells whether the text is one JSON value.")
                 .overload(
                         "(text STRING) -> BOOLEAN",
-                        nullable((e, v) -> !readOrMissing(v[0]).isMissingNode()));
+                        strict((e, v) -> !readOrMissing(v[0]).isMissingNode()));
         group.define(
                         "TO_JSON_STRING",
                         "Writes any value as JSON, with its members sorted by name. Null becomes the text `null`, times become ISO text, and bytes"
@@ -72,7 +73,7 @@ final class JsonFunctions {
                         "JSON_CONCAT",
                         "Merges objects, where the last of equal keys wins. If any value is no object, it joins"
                                 + " arrays instead, and takes other values as single elements.")
-                .overload("(json STRING...) -> STRING", Implementation.strict(JsonFunctions::concat));
+                .overload("(json STRING...) -> STRING", strict(JsonFunctions::concat));
         parts(group);
         return group;
     }
@@ -82,11 +83,13 @@ final class JsonFunctions {
                         "JSON_ARRAY_CONTAINS",
                         "Tells whether a JSON array has the value, which may be null. Integers match only numbers"
                                 + " without a point or exponent, and decimals and doubles only the others. Anything"
-                                + " but an array gives false.")
+                                + " else that is no array gives false.")
                 .overload(
                         "(json STRING, value PRIMITIVE) -> BOOLEAN",
-                        nullable((e, v) -> readOrMissing(v[0]) instanceof ArrayNode array
-                                && array.valueStream().anyMatch(element -> matches(element, v[1]))));
+                        nullable((e, v) -> v[0] == null
+                                ? null
+                                : readOrMissing(v[0]) instanceof ArrayNode array
+                                        && array.valueStream().anyMatch(element -> matches(element, v[1]))));
         group.define("JSON_ARRAY_LENGTH", "Returns the number of elements, or null if the value is no array.")
                 .overload("(json STRING) -> INTEGER", of(ArrayNode.class, ArrayNode::size));
         group.define("JSON_ITEMS", "Returns each element as JSON, or null if the value is no array.")
@@ -109,13 +112,11 @@ final class JsonFunctions {
                         "JSON_RECORDS",
                         "Returns the members, or null if the value is no object. Their values are written as"
                                 + " `EXTRACTJSONFIELD` writes them.")
-                .overload(
-                        "(json STRING) -> MAP<STRING, STRING>",
-                        of(
-                                ObjectNode.class,
-                                object -> object.propertyStream()
-                                        .collect(Collectors.toMap(
-                                                Map.Entry::getKey, member -> text(member.getValue())))));
+                .overload("(json STRING) -> MAP<STRING, STRING>", of(ObjectNode.class, object -> {
+                    Map<String, String> members = new HashMap<>();
+                    object.forEachEntry((name, value) -> members.put(name, text(value)));
+                    return members;
+                }));
     }
 
     private static <T extends JsonNode> Implementation of(Class<T> type, Function<T, Object> function) {
@@ -125,25 +126,24 @@ final class JsonFunctions {
         });
     }
 
-    /** Empty text gives the missing node. */
     private static JsonNode read(String json) {
-        try {
-            return READER.readTree(json);
-        } catch (JsonProcessingException | NumberFormatException malformed) {
+        JsonNode node = readOrMissing(json);
+        if (node.isMissingNode()) {
             throw new RowException(RowException.quote(json) + " is no JSON, or is nested too deeply");
         }
+        return node;
     }
 
     private static JsonNode readOrMissing(Object json) {
         try {
-            return json == null ? NODES.missingNode() : READER.readTree((String) json);
+            return READER.readTree((String) json);
         } catch (JsonProcessingException | NumberFormatException malformed) {
             return NODES.missingNode();
         }
     }
 
     private static String text(JsonNode node) {
-        if (node.isMissingNode()) {
+        if (node.isMissingNode() || node.isNull()) {
             return null;
         }
         return node.isValueNode() ? node.asText() : node.toString();
@@ -180,9 +180,6 @@ final class JsonFunctions {
         Cost.addSize(evaluation, 0, Arrays.asList(texts));
         List<JsonNode> values =
                 Arrays.stream(texts).map(json -> read((String) json)).toList();
-        if (values.stream().anyMatch(JsonNode::isMissingNode)) {
-            return null;
-        }
         if (values.stream().allMatch(JsonNode::isObject)) {
             ObjectNode merged = NODES.objectNode();
             values.forEach(value -> merged.setAll((ObjectNode) value));

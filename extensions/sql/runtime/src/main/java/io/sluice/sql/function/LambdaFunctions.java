@@ -22,7 +22,7 @@ final class LambdaFunctions {
         group.define(
                         "FILTER",
                         "Keeps the elements or entries for which the condition is true, as in"
-                                + " `FILTER(prices, p => p > 10)`. A condition that is null is an error.")
+                                + " `FILTER(prices, p => p > 10)`.")
                 .overload("(array ARRAY<T>, condition (T) => BOOLEAN) -> ARRAY<T>", LambdaFunctions::filterArray)
                 .overload("(map MAP<K, V>, condition (K, V) => BOOLEAN) -> MAP<K, V>", LambdaFunctions::filterMap);
         group.define(
@@ -45,10 +45,7 @@ final class LambdaFunctions {
     }
 
     private static boolean holds(Object condition) {
-        if (condition == null) {
-            throw new RowException("The condition of FILTER is null");
-        }
-        return (boolean) condition;
+        return Boolean.TRUE.equals(condition);
     }
 
     private static Operand filterArray(Call call) {

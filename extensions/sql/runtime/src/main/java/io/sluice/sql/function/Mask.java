@@ -28,15 +28,17 @@ final class Mask {
             if (count < 0) {
                 throw new RowException("The number of characters is " + count + ", and must not be negative");
             }
-            return apply(v, index -> range.contains(index, text.length(), count));
+            int length = text.codePointCount(0, text.length());
+            return apply(v, index -> range.contains(index, length, count));
         });
     }
 
     private static String apply(Object[] values, IntPredicate hidden) {
         String text = (String) values[0];
         StringBuilder result = new StringBuilder(text.length());
-        for (int index = 0; index < text.length(); index = text.offsetByCodePoints(index, 1)) {
-            int character = text.codePointAt(index);
+        int[] characters = text.codePoints().toArray();
+        for (int index = 0; index < characters.length; index++) {
+            int character = characters[index];
             String mask = hidden.test(index) ? (String) values[values.length - MASKS + maskOf(character)] : null;
             if (mask != null && mask.isEmpty()) {
                 throw new RowException("A mask must not be empty. Use NULL to keep characters");

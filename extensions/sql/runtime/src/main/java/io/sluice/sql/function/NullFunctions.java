@@ -3,7 +3,7 @@ package io.sluice.sql.function;
 
 import io.sluice.sql.evaluation.Evaluator;
 import io.sluice.sql.evaluation.Operand;
-import java.util.Objects;
+import io.sluice.sql.type.Values;
 
 /** Functions that pass one of their arguments on, whatever its type. */
 final class NullFunctions {
@@ -18,7 +18,7 @@ final class NullFunctions {
         group.define("NULLIF", "Returns null if the two are equal, and otherwise `value`.")
                 .overload(
                         "(value T, other T) -> T",
-                        Implementation.nullable((evaluation, v) -> Objects.equals(v[0], v[1]) ? null : v[0]));
+                        Implementation.nullable((evaluation, v) -> Values.equal(v[0], v[1]) ? null : v[0]));
         group.define("AS_VALUE", "Returns its argument. Use it to copy a key column into the record's value.")
                 .overload("(key T) -> T", NullFunctions::coalesce);
         return group;

@@ -6,11 +6,10 @@ import static io.sluice.sql.function.Implementation.strict;
 import static io.sluice.sql.function.Implementation.unary;
 
 import io.sluice.sql.SqlException;
-import io.sluice.sql.evaluation.Evaluation;
-import io.sluice.sql.evaluation.Evaluator;
 import io.sluice.sql.evaluation.Operand;
 import io.sluice.sql.type.Decimals;
 import io.sluice.sql.type.Kind;
+import io.sluice.sql.type.Numbers;
 import io.sluice.sql.type.RowException;
 import io.sluice.sql.type.SqlType;
 import java.math.BigDecimal;
@@ -20,7 +19,6 @@ import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.DoubleUnaryOperator;
-import java.util.function.Function;
 
 /** Arithmetic, rounding and trigonometry. */
 final class NumberFunctions {
@@ -57,24 +55,22 @@ final class NumberFunctions {
     }
 
     private static void arithmetic(Group group) {
-        group.define(
-                        "ABS",
-                        "Returns the absolute value. The smallest `INTEGER` or `BIGINT` overflows and stays as it is.")
-                .overload("(x INTEGER) -> INTEGER", strict((e, v) -> absolute(e, Math.abs((int) v[0]))))
-                .overload("(x BIGINT) -> BIGINT", strict((e, v) -> absolute(e, Math.abs((long) v[0]))))
+        group.define("ABS", "Returns the absolute value.")
+                .overload("(x INTEGER) -> INTEGER", unary(Integer.class, x -> Numbers.toInt(Math.abs((long) x))))
+                .overload("(x BIGINT) -> BIGINT", unary(Long.class, NumberFunctions::absolute))
                 .overload("(x DECIMAL) -> DECIMAL", unary(BigDecimal.class, BigDecimal::abs))
                 .overload("(x DOUBLE) -> DOUBLE", ofDouble(Math::abs));
         group.define("SIGN", "Returns -1 for a negative number, 0 for zero and 1 for a positive number.")
                 .overload("(x DOUBLE) -> INTEGER", unary(Double.class, x -> (int) Math.signum(x)));
-        define(group, "SQRT", "Returns the square root, or `NaN` for a negative number.", Math::sqrt);
+        define(group, "SQRT", "Returns the square root.", Math::sqrt);
         define(group, "CBRT", "Returns the cube root.", Math::cbrt);
         define(group, "EXP", "Returns e to the power of `x`.", Math::exp);
-        define(group, "LN", "Returns the natural logarithm: `-Infinity` for 0, and `NaN` below 0.", Math::log);
+        define(group, "LN", "Returns the natural logarithm.", Math::log);
         group.define("POWER", "Returns `base` to the power of `exponent`.")
-                .overload("(base DOUBLE, exponent DOUBLE) -> DOUBLE", ofDoubles(Math::pow));
+                .overload("(base DOUBLE, exponent DOUBLE) -> DOUBLE", ofDoubles(NumberFunctions::power));
         group.define(
                         "LOG",
-                        "Returns the logarithm to a base, or `NaN` if the base is 1 or not positive. Without a base"
+                        "Returns the logarithm to a base. Without a base"
                                 + " it returns the natural logarithm, and the statement gets a warning.")
                 .overload("(x DOUBLE) -> DOUBLE", call -> {
                     call.warnings().accept("LOG(x) is the natural logarithm. Write LN(x), or LOG(10, x) for base 10");
@@ -87,26 +83,25 @@ final class NumberFunctions {
 
     private static void rounding(Group group) {
         toWhole(
-                group.define("CEIL", "Rounds up to a whole number. A decimal keeps its type, as with `ROUND`."),
+                group.define("CEIL", "Rounds up to a whole number. A decimal keeps its scale, and gains a digit."),
                 RoundingMode.CEILING,
                 Math::ceil);
         toWhole(
-                group.define("FLOOR", "Rounds down to a whole number. A decimal keeps its type, as with `ROUND`."),
+                group.define("FLOOR", "Rounds down to a whole number. A decimal keeps its scale, and gains a digit."),
                 RoundingMode.FLOOR,
                 Math::floor);
         toPlaces(
                 group.define(
                         "ROUND",
                         "Rounds to a whole number, or to `places` digits after the point. Negative places round to"
-                                + " tens, hundreds and so on. Halves go towards positive infinity, so -2.5 becomes -2."
-                                + " A decimal keeps its type if `places` is given."
-                                + " It gains no digit before the point: a result that needs one is an error, so `CAST` to a wider type first."),
-                x -> x.signum() > 0 ? RoundingMode.HALF_UP : RoundingMode.HALF_DOWN,
-                Math::round);
+                                + " tens, hundreds and so on. Halves go away from zero, so -2.5 becomes -3."
+                                + " A decimal gains a digit before the point, and keeps its scale if `places` is given."),
+                RoundingMode.HALF_UP,
+                x -> Math.abs(x) < 0x1p52 ? Math.copySign((double) Math.round(Math.abs(x)), x) : x);
         toPlaces(
                 group.define("TRUNC", "Rounds towards zero. It takes `places` as `ROUND` does."),
-                x -> RoundingMode.DOWN,
-                Double::longValue);
+                RoundingMode.DOWN,
+                x -> x);
     }
 
     private static void trigonometry(Group group) {
@@ -114,8 +109,8 @@ final class NumberFunctions {
         define(group, "COS", "Returns the cosine of an angle in radians.", Math::cos);
         define(group, "TAN", "Returns the tangent of an angle in radians.", Math::tan);
         define(group, "COT", "Returns the cotangent of an angle in radians.", x -> 1 / Math.tan(x));
-        define(group, "ASIN", "Returns the inverse sine in radians, or `NaN` outside -1 to 1.", Math::asin);
-        define(group, "ACOS", "Returns the inverse cosine in radians, or `NaN` outside -1 to 1.", Math::acos);
+        define(group, "ASIN", "Returns the inverse sine in radians.", Math::asin);
+        define(group, "ACOS", "Returns the inverse cosine in radians.", Math::acos);
         define(group, "ATAN", "Returns the inverse tangent in radians.", Math::atan);
         define(group, "SINH", "Returns the hyperbolic sine.", Math::sinh);
         define(group, "COSH", "Returns the hyperbolic cosine.", Math::cosh);
@@ -132,59 +127,73 @@ final class NumberFunctions {
     }
 
     private static Implementation ofDouble(DoubleUnaryOperator function) {
-        return unary(Double.class, function::applyAsDouble);
+        return unary(Double.class, x -> checked(function.applyAsDouble(x), x, x));
     }
 
     private static Implementation ofDoubles(DoubleBinaryOperator function) {
-        return strict((evaluation, v) -> function.applyAsDouble((double) v[0], (double) v[1]));
+        return strict((evaluation, v) ->
+                checked(function.applyAsDouble((double) v[0], (double) v[1]), (double) v[0], (double) v[1]));
     }
 
-    private static Number absolute(Evaluation evaluation, Number result) {
-        if (result.longValue() < 0) {
-            evaluation.problems().overflow();
+    /** NaN and the infinities pass through a function, but none may arise in it. */
+    private static double checked(double result, double a, double b) {
+        if (Double.isNaN(result) && !Double.isNaN(a) && !Double.isNaN(b)) {
+            throw new RowException("The function has no value for " + (a == b ? a : a + " and " + b));
+        } else if (Double.isInfinite(result) && Double.isFinite(a) && Double.isFinite(b)) {
+            throw RowException.overflow(result, SqlType.DOUBLE);
         }
         return result;
+    }
+
+    /** Java differs from IEEE 754 where the base is 1 or -1, and takes limits for values at the infinities. */
+    private static double power(double base, double exponent) {
+        if ((base == 0 && exponent < 0) || (base < 0 && Math.floor(exponent) < exponent)) {
+            return Double.NaN;
+        }
+        return base == 1 || (base == -1 && Double.isInfinite(exponent)) ? 1 : Math.pow(base, exponent);
+    }
+
+    private static long absolute(long x) {
+        if (x == Long.MIN_VALUE) {
+            throw RowException.overflow(Long.toUnsignedString(x), SqlType.BIGINT);
+        }
+        return Math.abs(x);
     }
 
     private static void toWhole(Definition definition, RoundingMode mode, DoubleUnaryOperator function) {
         definition
                 .overload("(x INTEGER) -> INTEGER", unary(Integer.class, x -> x))
                 .overload("(x BIGINT) -> BIGINT", unary(Long.class, x -> x))
-                .overload("(x DECIMAL) -> DECIMAL", fitted(unary(BigDecimal.class, x -> round(x, 0, mode))))
+                .overload("(x DECIMAL) -> DECIMAL", widened(mode, unary(BigDecimal.class, x -> round(x, 0, mode))))
                 .overload("(x DOUBLE) -> DOUBLE", ofDouble(function));
     }
 
-    private static void toPlaces(
-            Definition definition, Function<BigDecimal, RoundingMode> mode, Function<Double, Object> toLong) {
+    private static void toPlaces(Definition definition, RoundingMode mode, DoubleUnaryOperator toWhole) {
         definition
                 .overload("(x BIGINT) -> BIGINT", unary(Long.class, x -> x))
                 .overload("(x DECIMAL) -> DECIMAL", call -> {
                     int digits =
                             Math.max(1, call.type(0).precision() - call.type(0).scale());
-                    return fitted(unary(BigDecimal.class, x -> x.setScale(0, mode.apply(x))))
+                    return widened(mode, unary(BigDecimal.class, x -> x.setScale(0, mode)))
                             .bind(call.returning(SqlType.decimal(digits, 0)));
                 })
-                .overload("(x DOUBLE) -> BIGINT", unary(Double.class, toLong))
-                .overload("(x DECIMAL, places INTEGER) -> DECIMAL", fitted(strict((evaluation, v) -> {
-                    BigDecimal x = (BigDecimal) v[0];
-                    return round(x, (int) v[1], mode.apply(x));
-                })))
+                .overload("(x DOUBLE) -> BIGINT", unary(Double.class, x -> Numbers.toLong(toWhole.applyAsDouble(x))))
+                .overload(
+                        "(x DECIMAL, places INTEGER) -> DECIMAL",
+                        widened(mode, strict((e, v) -> round((BigDecimal) v[0], (int) v[1], mode))))
                 .overload("(x DOUBLE, places INTEGER) -> DOUBLE", strict((evaluation, v) -> {
-                    BigDecimal x = Decimals.of((Double) v[0]);
-                    return round(x, (int) v[1], mode.apply(x)).doubleValue();
+                    double x = (double) v[0];
+                    return Double.isFinite(x)
+                            ? checked(round(Decimals.of(x), (int) v[1], mode).doubleValue(), x, x)
+                            : x;
                 }));
     }
 
-    /** Rounding 9.9 needs one more digit. The types are those of ksqlDB, and have no room for it. */
-    private static Implementation fitted(Implementation rounding) {
-        return call -> {
-            Evaluator rounded = rounding.bind(call).evaluator();
-            return new Operand(
-                    call.result(),
-                    evaluation -> rounded.evaluate(evaluation) instanceof BigDecimal x
-                            ? Decimals.fit(x, call.result(), RoundingMode.UNNECESSARY)
-                            : null);
-        };
+    /** Rounding 9.9 up needs one more digit. */
+    private static Implementation widened(RoundingMode mode, Implementation rounding) {
+        return call -> rounding.bind(call.returning(SqlType.decimal(
+                call.result().precision() + (mode == RoundingMode.DOWN ? 0 : 1),
+                call.result().scale())));
     }
 
     /** Keeps the scale. Places far beyond the digits change nothing more, and would need a huge power of ten. */

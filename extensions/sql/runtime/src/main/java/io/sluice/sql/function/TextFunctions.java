@@ -7,6 +7,7 @@ import static io.sluice.sql.function.Implementation.unary;
 
 import io.sluice.sql.evaluation.Cost;
 import io.sluice.sql.evaluation.Evaluation;
+import io.sluice.sql.type.RowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,7 +21,7 @@ import java.util.UUID;
 import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
 
-/** Functions on strings. Positions and lengths count UTF-16 units, as in ksqlDB. */
+/** Functions on strings. Positions and lengths count code points, so no function cuts an emoji in two. */
 final class TextFunctions {
     private static final Pattern ESCAPE = Pattern.compile("\\G\\\\u(\\p{XDigit}{4})");
     private static final int ESCAPE_LENGTH = 6;
@@ -52,16 +53,10 @@ final class TextFunctions {
         group.define(
                         "CHR",
                         "Returns the character with a Unicode code point, which is a number or text such as"
-                                + " `'\\u20ac'`. Anything else gives null.")
-                .overload(
-                        "(code INTEGER) -> STRING",
-                        unary(
-                                Integer.class,
-                                code -> Character.isValidCodePoint(code) ? Character.toString(code) : null))
+                                + " `'\\u20ac'`.")
+                .overload("(code INTEGER) -> STRING", unary(Integer.class, TextFunctions::character))
                 .overload("(code STRING) -> STRING", unary(String.class, TextFunctions::unescape));
-        group.define(
-                        "UUID",
-                        "Returns a random UUID of version 4, or writes 16 bytes as a UUID. Other lengths give null.")
+        group.define("UUID", "Returns a random UUID of version 4, or writes 16 bytes as a UUID.")
                 .overload(
                         "() -> STRING", nullable((e, none) -> UUID.randomUUID().toString()))
                 .overload("(bytes BYTES) -> STRING", unary(ByteBuffer.class, TextFunctions::uuid));
@@ -72,11 +67,11 @@ final class TextFunctions {
                         "INSTR",
                         "Returns the position of `part`, counted from 1. The search begins at `start`, and goes"
                                 + " backwards from the end if `start` is negative. It gives 0 if `part` does not occur"
-                                + " often enough, or if one of the strings is null.")
+                                + " often enough.")
                 .overload(
                         "(text STRING, part STRING, [start INTEGER = 1], [occurrence INTEGER = 1]) -> INTEGER",
-                        nullable(TextFunctions::position));
-        group.define("REPLACE", "Replaces each occurrence of `part`.")
+                        strict(TextFunctions::position));
+        group.define("REPLACE", "Replaces each occurrence of `part`, unless that is empty.")
                 .overload(
                         "(text STRING, part STRING, replacement STRING) -> STRING",
                         strict((e, v) -> replace(e, (String) v[0], (String) v[1], (String) v[2])));
@@ -97,7 +92,7 @@ final class TextFunctions {
                         "SPLIT_TO_MAP",
                         "Splits text into entries, and each entry into a key and a value. Entries without"
                                 + " `key_delimiter` are left out, and the last of equal keys wins. An empty or repeated delimiter"
-                                + " gives null.")
+                                + " is an error.")
                 .overload(
                         "(text STRING, entry_delimiter STRING, key_delimiter STRING) -> MAP<STRING, STRING>",
                         strict((e, v) -> splitToMap(e, (String) v[0], (String) v[1], (String) v[2])));
@@ -105,9 +100,9 @@ final class TextFunctions {
 
     private static void withBytes(Group group) {
         forBoth(
-                group.define("LEN", "Returns the length. A character above U+FFFF, such as an emoji, counts as two."),
+                group.define("LEN", "Returns the number of code points or bytes."),
                 "(text STRING) -> INTEGER",
-                unary(String.class, String::length));
+                unary(String.class, TextFunctions::length));
         forBoth(
                 group.define(
                         "SUBSTRING",
@@ -135,7 +130,7 @@ final class TextFunctions {
                 group.define(
                         "LPAD",
                         "Repeats the padding on the left until the length is reached. Longer text loses its end. An"
-                                + " empty padding or a negative length gives null."),
+                                + " empty padding or a negative length is an error."),
                 padded,
                 pad((text, fill) -> fill + text));
         forBoth(group.define("RPAD", "Pads as `LPAD` does, but on the right."), padded, pad(String::concat));
@@ -175,41 +170,66 @@ final class TextFunctions {
         return result.toString();
     }
 
+    private static int length(String text) {
+        return text.codePointCount(0, text.length());
+    }
+
+    /** The index of the code point at a position, which is counted from 0. */
+    private static int index(String text, int position) {
+        return length(text) == text.length() ? position : text.offsetByCodePoints(0, position);
+    }
+
+    private static String character(int code) {
+        if (!Character.isValidCodePoint(code) || Character.getType(code) == Character.SURROGATE) {
+            throw new RowException(code + " is no character");
+        }
+        return Character.toString(code);
+    }
+
     private static String unescape(String code) {
         StringBuilder units = new StringBuilder();
         ESCAPE.matcher(code).results().forEach(unit -> units.append((char) HexFormat.fromHexDigits(unit.group(1))));
-        return !code.isEmpty() && units.length() * ESCAPE_LENGTH == code.length() ? units.toString() : null;
+        if (code.isEmpty() || units.length() * ESCAPE_LENGTH != code.length()) {
+            throw new RowException(RowException.quote(code) + " is no character. Write it as in \\u20ac");
+        }
+        return units.toString();
     }
 
     private static String uuid(ByteBuffer bytes) {
-        return bytes.remaining() == UUID_BYTES
-                ? new UUID(bytes.getLong(0), bytes.getLong(Long.BYTES)).toString()
-                : null;
+        if (bytes.remaining() != UUID_BYTES) {
+            throw new RowException("A UUID has " + UUID_BYTES + " bytes, not " + bytes.remaining());
+        }
+        return new UUID(bytes.getLong(0), bytes.getLong(Long.BYTES)).toString();
     }
 
     private static Integer position(Evaluation evaluation, Object[] v) {
-        if (!(v[2] instanceof Integer start) || !(v[3] instanceof Integer occurrence)) {
-            return null;
-        }
-        if (!(v[0] instanceof String text) || !(v[1] instanceof String part) || start == 0) {
+        String text = (String) v[0];
+        String part = (String) v[1];
+        int start = (int) v[2];
+        int occurrence = (int) v[3];
+        long first = start > 0 ? start - 1 : (long) length(text) + start + 1 - length(part);
+        if (start == 0 || first < 0 || first > length(text)) {
             return 0;
         }
         Cost.search(evaluation, text, part);
-        long from = start > 0 ? start - 1 : (long) text.length() + start + 1 - part.length();
+        int from = index(text, (int) first);
         for (int seen = 1; seen <= occurrence && from >= 0 && from <= text.length(); seen++) {
-            int found = start > 0 ? text.indexOf(part, (int) from) : text.lastIndexOf(part, (int) from);
+            int found = start > 0 ? text.indexOf(part, from) : text.lastIndexOf(part, from);
             if (found < 0 || seen == occurrence) {
-                return found + 1;
+                return found < 0 ? 0 : text.codePointCount(0, found) + 1;
             }
-            from = (long) found + Integer.signum(start);
+            from = found + Integer.signum(start);
         }
         return 0;
     }
 
     private static String replace(Evaluation evaluation, String text, String part, String replacement) {
+        if (part.isEmpty()) {
+            return text;
+        }
         Cost.search(evaluation, text, part);
-        long count = part.isEmpty() ? text.length() + 1L : 0;
-        for (int at = 0; !part.isEmpty() && (at = text.indexOf(part, at)) >= 0; at += part.length()) {
+        long count = 0;
+        for (int at = 0; (at = text.indexOf(part, at)) >= 0; at += part.length()) {
             count++;
         }
         evaluation.requireSize(text.length() + count * (replacement.length() - part.length()));
@@ -217,8 +237,9 @@ final class TextFunctions {
     }
 
     private static String substring(String text, int start, int length) {
-        int from = Math.max(0, start < 0 ? text.length() + start : Math.min(start - 1, text.length()));
-        return text.substring(from, from + Math.max(0, Math.min(length, text.length() - from)));
+        int all = length(text);
+        int from = Math.max(0, start < 0 ? all + start : Math.min(start - 1, all));
+        return text.substring(index(text, from), index(text, from + Math.clamp(length, 0, all - from)));
     }
 
     private static String join(Evaluation evaluation, String separator, Object[] parts, int first) {
@@ -252,13 +273,13 @@ final class TextFunctions {
 
     private static Map<String, String> splitToMap(Evaluation evaluation, String text, String outer, String inner) {
         if (outer.isEmpty() || inner.isEmpty() || outer.equals(inner)) {
-            return null;
+            throw new RowException("The two delimiters must differ, and must not be empty");
         }
         Map<String, String> map = new HashMap<>();
         for (String entry : split(evaluation, text, outer)) {
             List<String> parts = split(evaluation, entry, inner);
             if (parts.size() > 1) {
-                map.put(parts.get(0), parts.get(1));
+                map.put(parts.get(0), entry.substring(parts.get(0).length() + inner.length()));
             }
         }
         return map;
@@ -270,14 +291,13 @@ final class TextFunctions {
             int length = (int) v[1];
             String padding = (String) v[2];
             if (length < 0 || padding.isEmpty()) {
-                return null;
+                throw new RowException("The length must not be negative, and the padding must not be empty");
             }
             evaluation.requireSize(length);
-            int missing = length - text.length();
+            int missing = length - length(text);
             return missing <= 0
-                    ? text.substring(0, length)
-                    : attach.apply(
-                            text, padding.repeat(missing / padding.length() + 1).substring(0, missing));
+                    ? substring(text, 1, length)
+                    : attach.apply(text, substring(padding.repeat(missing / length(padding) + 1), 1, missing));
         });
     }
 }

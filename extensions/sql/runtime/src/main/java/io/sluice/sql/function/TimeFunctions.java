@@ -100,8 +100,8 @@ final class TimeFunctions {
                         convert((timestamp, pattern, zone) -> pattern.format(((Instant) timestamp).atZone(zone))));
         group.define(
                         "PARSE_DATE",
-                        "Reads a date with a pattern of Java's `SimpleDateFormat`. It ignores text after the date, and takes"
-                                + " February 30 for a day in March. A time other than midnight is an error.")
+                        "Reads a date with a pattern of Java's `SimpleDateFormat`. It ignores text after the date."
+                                + " A time other than midnight is an error.")
                 .overload(
                         "(text STRING, pattern STRING) -> DATE",
                         call -> call.parse(1, DatePattern::new)

@@ -3,6 +3,7 @@ package io.sluice.sql.function;
 
 import io.sluice.sql.type.RowException;
 import io.sluice.sql.type.Times;
+import java.text.ParsePosition;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -16,6 +17,7 @@ import java.time.temporal.ChronoUnit;
 import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalField;
 import java.time.temporal.TemporalQueries;
+import java.time.temporal.WeekFields;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
@@ -98,7 +100,17 @@ public final class TimePattern {
 
     private <T> T parse(String text, Function<TemporalAccessor, T> reader) {
         try {
-            return reader.apply(formatter.parse(text));
+            TemporalAccessor fields = formatter.parse(text);
+            LocalDate date = fields.query(TemporalQueries.localDate());
+            // The formatter takes February 30 for the last day of that month. Its strict style would refuse the usual
+            // yyyy.
+            if (date != null
+                    && date.getDayOfMonth() == date.lengthOfMonth()
+                    && get(formatter.parseUnresolved(text, new ParsePosition(0)), ChronoField.DAY_OF_MONTH, 0)
+                            > date.lengthOfMonth()) {
+                throw new DateTimeException("the month has no such day");
+            }
+            return reader.apply(fields);
         } catch (DateTimeException | ArithmeticException unfit) {
             throw new RowException(RowException.quote(text) + " does not match " + RowException.quote(pattern));
         }
@@ -117,7 +129,11 @@ public final class TimePattern {
     private static LocalDate date(TemporalAccessor fields) {
         LocalDate date = fields.query(TemporalQueries.localDate());
         if (date == null) {
-            int year = get(fields, ChronoField.YEAR, LocalDate.EPOCH.getYear());
+            // Whoever writes YYYY with a month means the year of the calendar.
+            int year = get(
+                    fields,
+                    ChronoField.YEAR,
+                    get(fields, WeekFields.of(Locale.US).weekBasedYear(), LocalDate.EPOCH.getYear()));
             date = fields.isSupported(ChronoField.DAY_OF_YEAR)
                     ? LocalDate.ofYearDay(year, fields.get(ChronoField.DAY_OF_YEAR))
                     : LocalDate.of(
@@ -138,7 +154,7 @@ public final class TimePattern {
         return time.truncatedTo(ChronoUnit.MILLIS);
     }
 
-    private static int get(TemporalAccessor fields, ChronoField field, int standard) {
+    private static int get(TemporalAccessor fields, TemporalField field, int standard) {
         return fields.isSupported(field) ? fields.get(field) : standard;
     }
 }

@@ -58,12 +58,6 @@ public final class Lookup {
         try {
             Key key = reader.key(record.key());
             Object[] row = reader.value(record.value());
-            String warning = reader.takeWarning();
-            if (warning != null) {
-                evaluation
-                        .problems()
-                        .warning(SourceReader.place(record.topic(), record.partition(), record.offset()), warning);
-            }
             if (key == null && scan.source().isTable()) {
                 return Optional.empty();
             } else if (row == null) {
@@ -78,8 +72,6 @@ public final class Lookup {
                     record.headers());
             return Optional.of(new Entry(key, Optional.of(row)));
         } catch (RowException unreadable) {
-            // The next record must not get the warning of this one.
-            reader.takeWarning();
             evaluation
                     .problems()
                     .error(

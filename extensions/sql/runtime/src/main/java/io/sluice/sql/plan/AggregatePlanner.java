@@ -21,14 +21,23 @@ import java.util.OptionalLong;
 
 /** Plans {@code GROUP BY}, and rewrites the expressions that follow it, so that they read its results. */
 final class AggregatePlanner {
-    private static final long DAY_MS = 86_400_000;
-
     private final Checker checker;
     private final List<Expression> groups;
     private final Optional<Window> window;
+    private final boolean exact;
     private final Map<Expression, Expression> results = new HashMap<>();
 
-    AggregatePlanner(Checker checker, List<Expression> groups, Optional<Window> window, boolean isFinal) {
+    /** @param replaced its state goes on, and could not serve a longer grace period or another layout */
+    AggregatePlanner(
+            Checker checker,
+            List<Expression> groups,
+            Optional<Window> window,
+            boolean isFinal,
+            Optional<Step.Aggregate> replaced) {
+        long grace = replaced.flatMap(Step.Aggregate::window)
+                .map(old -> old.grace().orElseThrow())
+                .orElse(isFinal ? Timing.FINAL_GRACE_MS : Timing.GRACE_MS);
+        this.exact = replaced.map(Step.Aggregate::exact).orElse(true);
         this.checker = checker;
         this.groups = groups;
         this.window = window.map(given -> new Window(
@@ -36,7 +45,7 @@ final class AggregatePlanner {
                 given.size(),
                 given.advance(),
                 given.retention(),
-                OptionalLong.of(given.grace().orElse(isFinal ? 0 : Math.max(0, DAY_MS - given.size())))));
+                OptionalLong.of(given.grace().orElse(grace))));
     }
 
     static boolean isAggregate(Expression expression) {
@@ -73,7 +82,7 @@ final class AggregatePlanner {
         }
         ExpressionCompiler compiler = checker.over(before);
         for (int i = 0; i < calls.size(); i++) {
-            SqlType type = compiler.aggregate(calls.get(i), before.isTable(), checker.settings())
+            SqlType type = compiler.aggregate(calls.get(i), Step.Aggregate.inputKind(before, exact), checker.settings())
                     .resultType();
             addColumn(columns, calls.get(i), checker.scope().generated("aggregate " + (i + 1), type));
         }
@@ -85,6 +94,7 @@ final class AggregatePlanner {
                 repartition,
                 calls,
                 window,
+                exact,
                 new Shape(columns, keyTypes, window.map(Windowing::of), true));
         return new Flow(step, groups.stream().map(KeyColumn::of).toList(), input.partitions(), Optional.empty());
     }

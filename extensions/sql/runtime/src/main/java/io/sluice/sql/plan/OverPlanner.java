@@ -2,6 +2,7 @@
 package io.sluice.sql.plan;
 
 import io.sluice.sql.Limits;
+import io.sluice.sql.aggregate.InputKind;
 import io.sluice.sql.expression.ExpressionCompiler;
 import io.sluice.sql.source.PseudoColumn;
 import io.sluice.sql.syntax.Expression;
@@ -72,7 +73,7 @@ final class OverPlanner {
             Field column = checker.scope()
                     .generated(
                             "over " + (results.size() + 1),
-                            compiler.aggregate(over.operand(0), false, checker.settings())
+                            compiler.aggregate(over.operand(0), InputKind.STREAM, checker.settings())
                                     .resultType());
             added.add(column);
             results.put(over, Expression.column(column.name()));

@@ -12,6 +12,7 @@ import io.sluice.sql.type.Field;
 import io.sluice.sql.type.Kind;
 import io.sluice.sql.type.SqlType;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -70,6 +71,14 @@ public record Plan(Step root, List<Output> outputs, Settings settings, boolean m
                                         .anyMatch(before -> hasStore(before) || before instanceof Step.Repartition)));
     }
 
+    /** A query has at most one. */
+    public Optional<Step.Aggregate> aggregate() {
+        return root.all().stream()
+                .filter(Step.Aggregate.class::isInstance)
+                .map(Step.Aggregate.class::cast)
+                .findFirst();
+    }
+
     public boolean has(Predicate<Step> test) {
         return root.all().stream().anyMatch(test);
     }
@@ -91,7 +100,12 @@ public record Plan(Step root, List<Output> outputs, Settings settings, boolean m
         }
         SqlType from = output.field().type();
         SqlType to = targets.get(index).type();
+        // The digit that rounding adds is rarely needed, and scripts for ksqlDB have no room for it.
         boolean fits = Coercion.widens(from, to)
+                || (from.is(Kind.DECIMAL)
+                        && to.is(Kind.DECIMAL)
+                        && from.scale() <= to.scale()
+                        && isRounded(output.expression()))
                 || (to.is(Kind.DECIMAL)
                         && output.expression().node() instanceof Node.Literal literal
                         && literal.value() instanceof Number number
@@ -105,6 +119,12 @@ public record Plan(Step root, List<Output> outputs, Settings settings, boolean m
                                 output.expression().position()),
                         output.keyPart())
                 : output;
+    }
+
+    private static boolean isRounded(Expression expression) {
+        return expression.parts().stream()
+                .anyMatch(part -> part.node() instanceof Node.Call call
+                        && Set.of("CEIL", "FLOOR", "ROUND").contains(call.function()));
     }
 
     /** In the order of {@code FROM}. */

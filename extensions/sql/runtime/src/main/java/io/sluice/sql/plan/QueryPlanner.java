@@ -52,8 +52,11 @@ public final class QueryPlanner {
         this.standard = StandardWindows.of(query);
     }
 
-    /** @param idleTimeout for {@code EMIT FINAL} */
-    public Plan plan(OptionalLong idleTimeout) {
+    /**
+     * @param idleTimeout for {@code EMIT FINAL}
+     * @param replaced the plan whose state this one takes over
+     */
+    public Plan plan(OptionalLong idleTimeout, Optional<Plan> replaced) {
         Flow flow = checker.filter(joined(), query.where().map(scope::resolve));
         List<Expression> groups = standard.map(windows -> windows.groups(query.groupBy(), scope))
                 .orElseGet(() -> resolve(query.groupBy()));
@@ -93,7 +96,8 @@ public final class QueryPlanner {
                 checker,
                 groups.isEmpty() ? List.of(Expression.literal(SqlType.INTEGER, 1)) : groups,
                 query.window(),
-                query.emit() == Query.Emit.FINAL);
+                query.emit() == Query.Emit.FINAL,
+                replaced.flatMap(Plan::aggregate));
         Flow grouped = planner.plan(flow, readers);
         if (query.emit() == Query.Emit.FINAL) {
             grouped = grouped.then(new Step.FinalWindows(

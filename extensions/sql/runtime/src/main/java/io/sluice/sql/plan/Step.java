@@ -2,6 +2,7 @@
 package io.sluice.sql.plan;
 
 import io.sluice.sql.Name;
+import io.sluice.sql.aggregate.InputKind;
 import io.sluice.sql.source.Source;
 import io.sluice.sql.syntax.Expression;
 import io.sluice.sql.syntax.Node;
@@ -91,6 +92,13 @@ public sealed interface Step {
             List<Integer> addedKeyParts,
             Shape shape)
             implements Step {
+        /** How long an outer join of streams waits for late rows before it writes one as unmatched. */
+        public OptionalLong outerGrace() {
+            return within.isEmpty() || type == Query.JoinType.INNER
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(within.get().grace().orElse(Timing.FINAL_GRACE_MS));
+        }
+
         @Override
         public List<Step> inputs() {
             return List.of(left, right);
@@ -119,6 +127,7 @@ public sealed interface Step {
      *
      * @param repartition false if the input already has this key
      * @param window its grace period is known
+     * @param exact false in stored plans whose state has no groups for nulls, and rounded sums of a table
      */
     record Aggregate(
             String name,
@@ -127,8 +136,17 @@ public sealed interface Step {
             boolean repartition,
             List<Expression> calls,
             Optional<Window> window,
+            boolean exact,
             Shape shape)
             implements Unary {
+        public InputKind inputKind() {
+            return inputKind(input.shape(), exact);
+        }
+
+        static InputKind inputKind(Shape input, boolean exact) {
+            return !input.isTable() ? InputKind.STREAM : exact ? InputKind.TABLE : InputKind.ROUNDED_TABLE;
+        }
+
         @Override
         public List<Expression> expressions() {
             return Stream.concat(groups.stream(), calls.stream()).toList();

@@ -8,6 +8,12 @@ import java.util.Set;
 
 /** How the result of a plan depends on the times and the order of its rows. */
 public final class Timing {
+    /** The default grace period of a window whose result is corrected. */
+    static final long GRACE_MS = 86_400_000;
+
+    /** The default grace period of a result that is written once, and waits for so long. */
+    static final long FINAL_GRACE_MS = 60_000;
+
     private static final Set<String> ORDERED_AGGREGATES =
             Set.of("EARLIEST_BY_OFFSET", "LATEST_BY_OFFSET", "COLLECT_LIST", "COLLECT_SET");
 
@@ -55,13 +61,9 @@ public final class Timing {
     }
 
     private static long ownDelay(Step step) {
-        if (step instanceof Step.Join join && join.type() != Query.JoinType.INNER) {
-            return join.within()
-                    .filter(within -> within.grace().isPresent())
-                    .map(within -> Math.max(within.before(), within.after())
-                            + within.grace().getAsLong()
-                            + 1)
-                    .orElse(0L);
+        if (step instanceof Step.Join join && join.outerGrace().isPresent()) {
+            Query.Within within = join.within().orElseThrow();
+            return Math.max(within.before(), within.after()) + join.outerGrace().getAsLong() + 1;
         }
         return step instanceof Step.FinalWindows closing
                 ? closing.window().size() + closing.window().grace().orElseThrow() + 1

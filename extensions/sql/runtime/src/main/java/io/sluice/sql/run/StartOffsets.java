@@ -20,11 +20,15 @@ import org.apache.kafka.common.TopicPartition;
 public final class StartOffsets {
     private StartOffsets() {}
 
-    /** Streams are read from their end and tables from their start, unless the settings say otherwise. */
-    public static boolean isEarliest(Source source, Settings settings) {
-        return settings.get(Settings.Setting.OFFSET_RESET)
+    /**
+     * An aggregate and a table need all records. Any other query begins at the end of its streams, or it would write again
+     * what an earlier one has written to its topic. The settings may say otherwise.
+     */
+    private static boolean isEarliest(Source source, Plan plan) {
+        return plan.settings()
+                .get(Settings.Setting.OFFSET_RESET)
                 .map("earliest"::equals)
-                .orElse(source.isTable());
+                .orElse(source.isTable() || plan.aggregate().isPresent());
     }
 
     /** @param earliest for each topic, whether it is read from its start */
@@ -48,7 +52,6 @@ public final class StartOffsets {
 
     static Map<String, Boolean> of(Plan plan) {
         return plan.sources().stream()
-                .collect(Collectors.toMap(
-                        Source::topic, source -> isEarliest(source, plan.settings()), Boolean::logicalOr));
+                .collect(Collectors.toMap(Source::topic, source -> isEarliest(source, plan), Boolean::logicalOr));
     }
 }

@@ -55,6 +55,11 @@ public record Source(
                 .toList();
     }
 
+    /** Whether the bare {@code null} of JSON is the key of a row, as that of a group. */
+    boolean hasNullKey() {
+        return isTable && key.bare() && key.holdsNull();
+    }
+
     public Layout keyLayout() {
         return layout(true, key, Role.KEY);
     }

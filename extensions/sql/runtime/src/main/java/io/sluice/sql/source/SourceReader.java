@@ -24,6 +24,7 @@ public final class SourceReader {
     private final RowReader keys;
     private final RowReader values;
     private final int keyCount;
+    private final boolean hasNullKey;
     private final int firstKey;
     private final int firstValue;
     private final int width;
@@ -36,6 +37,7 @@ public final class SourceReader {
         List<Field> row = source.row();
         window = source.window().orElse(null);
         keyCount = source.fields(Role.KEY).size();
+        hasNullKey = source.hasNullKey();
         headerColumns = source.columns().stream()
                 .filter(column -> column.role() == Role.HEADERS)
                 .toList();
@@ -70,7 +72,7 @@ public final class SourceReader {
             return null;
         }
         Object[] columns = new Object[keyCount];
-        if (!keys.read(window == null ? data : window.strip(data), columns, 0)) {
+        if (!keys.read(window == null ? data : window.strip(data), columns, 0) && !hasNullKey) {
             return null;
         }
         return window == null ? Key.of(columns) : new Key(Arrays.asList(columns), window.start(data), window.end(data));
@@ -80,16 +82,6 @@ public final class SourceReader {
     public Object[] value(byte[] data) {
         Object[] row = new Object[width];
         return data != null && values.read(data, row, firstValue) ? row : null;
-    }
-
-    /**
-     * What a key or value has lost since the last call, or null if none has lost anything. Call it after each record, also
-     * after one that could not be read.
-     */
-    public String takeWarning() {
-        String ofKey = keys == null ? null : keys.takeWarning();
-        String ofValue = values.takeWarning();
-        return ofKey == null ? ofValue : ofKey;
     }
 
     /** The time of a record. A null value has no column, so it keeps the record's timestamp. */

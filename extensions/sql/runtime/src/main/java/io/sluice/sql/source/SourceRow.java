@@ -9,7 +9,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  *
  * @param values null for a null value
  * @param failure why it can't be read, or null
- * @param warning what reading it has changed, or null
  * @param isFuture whether its time is too far ahead of the clock to be believed
  * @param validTime the time to which it moves its partition; -1 if it moves nothing
  */
@@ -19,7 +18,6 @@ public record SourceRow(
         Object[] values,
         long time,
         Failure failure,
-        String warning,
         boolean isFuture,
         long validTime) {
     /** @param inKey false for the value or the time */
@@ -38,18 +36,9 @@ public record SourceRow(
             }
             // The timestamp of a null value may be years from the times in the column of the others.
             boolean isValid = time <= latest && (values != null || !reader.hasTimeInValue());
-            return new SourceRow(
-                    record, key, values, time, null, reader.takeWarning(), time > latest, isValid ? time : -1);
+            return new SourceRow(record, key, values, time, null, time > latest, isValid ? time : -1);
         } catch (RowException unreadable) {
-            return new SourceRow(
-                    record,
-                    null,
-                    null,
-                    -1,
-                    new Failure(unreadable.getMessage(), inKey),
-                    reader.takeWarning(),
-                    false,
-                    -1);
+            return new SourceRow(record, null, null, -1, new Failure(unreadable.getMessage(), inKey), false, -1);
         }
     }
 

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.source;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.sluice.sql.Limits;
 import io.sluice.sql.Limits.Limit;
 import io.sluice.sql.format.Layout;
@@ -23,6 +25,7 @@ public final class SourceWriter {
     private final RowWriter keys;
     private final RowWriter values;
     private final int keyCount;
+    private final boolean hasNullKey;
     private final int timeColumn;
     private final ToLongFunction<Object> eventTime;
     private final Limits limits;
@@ -30,6 +33,7 @@ public final class SourceWriter {
     /** @param open {@link RowFormat#writer} or {@link RowFormat#inserter} */
     public SourceWriter(Source source, Formats formats, BiFunction<RowFormat, Layout, RowWriter> open, Limits limits) {
         this.limits = limits;
+        hasNullKey = source.hasNullKey();
         List<Field> columns = new ArrayList<>(source.fields(ColumnDefinition.Role.KEY));
         keyCount = columns.size();
         columns.addAll(source.fields(ColumnDefinition.Role.VALUE));
@@ -46,6 +50,7 @@ public final class SourceWriter {
         byte[] data = key == null || keys == null
                 ? null
                 : limited(keys.write(key.values().toArray(), 0));
+        data = data == null && key != null && hasNullKey ? "null".getBytes(UTF_8) : data;
         return data == null || window == null ? data : window.append(data, key.start(), key.end());
     }
 

@@ -164,7 +164,7 @@ final class ExpressionBuilder extends SqlBaseVisitor<Expression> {
 
     @Override
     public Expression visitConcatenation(SqlParser.ConcatenationContext context) {
-        return build(new Node.Call("CONCAT", false), context.sign, context.value());
+        return build(Operator.CONCATENATE, context.sign, context.value());
     }
 
     @Override

@@ -26,6 +26,7 @@ public enum Operator implements Node {
     MULTIPLY("*"),
     DIVIDE("/"),
     REMAINDER("%"),
+    CONCATENATE("||"),
     NEGATE("-"),
     SUBSCRIPT("[]"),
     ARRAY("ARRAY"),

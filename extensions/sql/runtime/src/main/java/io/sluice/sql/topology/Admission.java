@@ -48,9 +48,6 @@ final class Admission {
                     "The time " + Instant.ofEpochMilli(row.time()) + " is too many milliseconds ahead of the clock: "
                             + environment.limits().describe(Limit.FUTURE_MS));
         } else {
-            if (row.warning() != null) {
-                problems.warning(row.place(), row.warning());
-            }
             return true;
         }
         return false;

@@ -10,7 +10,6 @@ import io.sluice.sql.plan.Shape;
 import io.sluice.sql.plan.Step;
 import io.sluice.sql.source.Key;
 import io.sluice.sql.syntax.Window;
-import io.sluice.sql.type.RowException;
 import io.sluice.sql.type.SqlType;
 import io.sluice.sql.type.Values;
 import java.nio.ByteBuffer;
@@ -22,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.kstream.Grouped;
@@ -37,7 +38,9 @@ final class Aggregation {
     private final Environment environment;
     private final Evaluation evaluation;
     private final Accumulator[] accumulators;
+    private final List<UnaryOperator<Object>> results;
     private final Projection groups;
+    private final boolean groupsNulls;
     private final Serde<Key> keys;
     private final List<SqlType> stateTypes;
     private final boolean keepsOldState;
@@ -62,11 +65,25 @@ final class Aggregation {
         ExpressionCompiler compiler = environment.compiler(input);
         evaluation = environment.evaluation();
         accumulators = step.calls().stream()
-                .map(call -> compiler.aggregate(call, input.isTable(), plan.settings()))
+                .map(call -> compiler.aggregate(call, step.inputKind(), plan.settings()))
                 .toArray(Accumulator[]::new);
+        results = results(accumulators, step.shape());
+        groupsNulls = step.exact() && steps.holdsNull;
         groups = compiler.projection(step.groups());
         keys = InternalSerdes.keys(step.shape().key(), Optional.empty());
         stateTypes = Arrays.stream(accumulators).map(Accumulator::stateType).toList();
+    }
+
+    /** The last columns of the shape are those of the accumulators. */
+    static List<UnaryOperator<Object>> results(Accumulator[] accumulators, Shape shape) {
+        int first = shape.columns().size() - accumulators.length;
+        return IntStream.range(0, accumulators.length)
+                .mapToObj(i -> accumulators[i].resultsAs(shape.types().get(first + i)))
+                .toList();
+    }
+
+    boolean groupsNulls() {
+        return groupsNulls;
     }
 
     KStream<Key, Object[]> ofTable(KTable<Key, Object[]> input) {
@@ -143,8 +160,12 @@ final class Aggregation {
     }
 
     Key group(Object[] row, Evaluation own) {
-        Key key = Key.of(groups.apply(own.start(row)));
-        return key.hasNull() ? null : key;
+        Object[] values = groups.apply(own.start(row));
+        if (step.exact()) {
+            Arrays.setAll(values, i -> Values.canonical(values[i]));
+        }
+        Key key = Key.of(values);
+        return key.hasNull() && !groupsNulls ? null : key;
     }
 
     Object[] initial() {
@@ -176,13 +197,7 @@ final class Aggregation {
     private Object[] update(Object[] before, Update update) {
         Object[] after = before.clone();
         for (int i = 0; i < accumulators.length; i++) {
-            Object own = state(before, i);
-            try {
-                after[i] = update.apply(i, copy(own));
-            } catch (RowException refused) {
-                environment.problems().error(step.calls().get(i).brief(), refused.getMessage());
-                after[i] = own;
-            }
+            after[i] = update.apply(i, copy(state(before, i)));
         }
         return after;
     }
@@ -212,11 +227,7 @@ final class Aggregation {
             row[i] = key.part(i);
         }
         for (int i = 0; i < accumulators.length; i++) {
-            try {
-                row[first + i] = accumulators[i].result(state(state, i));
-            } catch (RowException unfit) {
-                environment.problems().error(step.calls().get(i).brief(), unfit.getMessage());
-            }
+            row[first + i] = results.get(i).apply(state(state, i));
         }
         return row;
     }

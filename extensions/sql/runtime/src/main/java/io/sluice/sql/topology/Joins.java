@@ -33,8 +33,25 @@ final class Joins {
 
     static Rows ofTables(Step.Join join, Rows left, Rows right) {
         KTable<Key, Object[]> joined = tables(join, left.table(), right.table());
+        if (join.type() != JoinType.FULL && rightSource(join).key().holdsNull()) {
+            joined = joined.mapValues((key, row) -> key.hasNull() ? unmatched(join, row) : row);
+        }
         return Rows.of(
                 join.addedKeyParts().isEmpty() ? joined : joined.mapValues((key, row) -> withKey(join, key, row)));
+    }
+
+    /** Null equals nothing, not even null. */
+    static boolean canMatch(Key key) {
+        return key != null && !key.hasNull();
+    }
+
+    /** Streams compares the bytes of keys, so it has matched two nulls. */
+    private static Object[] unmatched(Step.Join join, Object[] row) {
+        int leftWidth = join.left().shape().columns().size();
+        Object[] alone = row.clone();
+        boolean isLeft = join.type() == JoinType.LEFT;
+        Arrays.fill(alone, isLeft ? leftWidth : 0, isLeft ? row.length : leftWidth, null);
+        return join.type() == JoinType.INNER ? null : alone;
     }
 
     static KStream<Key, Object[]> withKey(Step.Join join, KStream<Key, Object[]> joined) {
@@ -113,8 +130,7 @@ final class Joins {
         };
     }
 
-    @SuppressWarnings(
-            "deprecation") // only the old windows emit an unmatched row at once, as scripts without GRACE PERIOD expect
+    @SuppressWarnings("deprecation") // Partitioned plans have the stores of the old windows.
     static JoinWindows windows(Query.Within within) {
         OptionalLong grace = within.grace();
         JoinWindows windows = grace.isPresent()

@@ -14,8 +14,8 @@ import org.apache.kafka.streams.kstream.Repartitioned;
 final class MergedSteps extends Steps {
     private final MergedSources sources;
 
-    MergedSteps(Plan plan, Input input, Environment environment) {
-        super(plan, environment);
+    MergedSteps(Plan plan, Input input, Environment environment, boolean holdsNull) {
+        super(plan, environment, holdsNull);
         sources = new MergedSources(builder, plan, input);
     }
 

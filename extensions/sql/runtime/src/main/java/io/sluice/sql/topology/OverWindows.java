@@ -3,6 +3,7 @@ package io.sluice.sql.topology;
 
 import io.sluice.sql.Settings;
 import io.sluice.sql.aggregate.Accumulator;
+import io.sluice.sql.aggregate.InputKind;
 import io.sluice.sql.evaluation.Evaluation;
 import io.sluice.sql.evaluation.Evaluator;
 import io.sluice.sql.expression.ExpressionCompiler;
@@ -14,10 +15,12 @@ import io.sluice.sql.type.SqlType;
 import io.sluice.sql.type.Values;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
@@ -35,6 +38,7 @@ final class OverWindows implements ProcessorSupplier<Key, Object[], Key, Object[
     private final Step.Over step;
     private final Environment environment;
     private final Accumulator[] accumulators;
+    private final List<UnaryOperator<Object>> results;
     private final Evaluation evaluation;
     private final BinaryRows states;
     private final Serde<Key> ownKeys;
@@ -47,8 +51,9 @@ final class OverWindows implements ProcessorSupplier<Key, Object[], Key, Object[
         this.environment = environment;
         ExpressionCompiler compiler = environment.compiler(step.input().shape());
         accumulators = step.calls().stream()
-                .map(call -> compiler.aggregate(call, false, settings))
+                .map(call -> compiler.aggregate(call, InputKind.STREAM, settings))
                 .toArray(Accumulator[]::new);
+        results = Aggregation.results(accumulators, step.shape());
         evaluation = environment.evaluation();
         time = compiler.compile(step.time()).evaluator();
         states = new BinaryRows(
@@ -98,7 +103,8 @@ final class OverWindows implements ProcessorSupplier<Key, Object[], Key, Object[
                 state.map(states::read)
                         .ifPresentOrElse(
                                 merged -> IntStream.range(0, merged.length)
-                                        .forEach(i -> row[width + i] = accumulators[i].result(merged[i])),
+                                        .forEach(i ->
+                                                row[width + i] = results.get(i).apply(merged[i])),
                                 () -> environment
                                         .problems()
                                         .error(

@@ -30,7 +30,7 @@ final class PartitionedSteps extends Steps {
 
     /** @param internal the topics of the application, by their names without its prefix */
     PartitionedSteps(Plan plan, Topics internal, Environment environment) {
-        super(plan, environment);
+        super(plan, environment, false);
         this.internal = internal;
         clocks = task -> new PartitionedClock(task, plan, environment.limits());
     }

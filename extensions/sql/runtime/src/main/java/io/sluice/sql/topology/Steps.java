@@ -38,7 +38,11 @@ abstract sealed class Steps permits MergedSteps, PartitionedSteps {
     final Plan plan;
     final Environment environment;
 
-    Steps(Plan plan, Environment environment) {
+    /** Whether the key of the result can hold a null. */
+    final boolean holdsNull;
+
+    Steps(Plan plan, Environment environment, boolean holdsNull) {
+        this.holdsNull = holdsNull;
         this.plan = plan;
         this.environment = environment;
     }
@@ -125,9 +129,9 @@ abstract sealed class Steps permits MergedSteps, PartitionedSteps {
 
     private boolean hasGroup(Key key) {
         return keeps(
-                key != null && !key.hasNull(),
+                key != null,
                 Drop.NO_KEY,
-                "An expression of GROUP BY is null. IFNULL can give such rows a group");
+                "An expression of GROUP BY is null. Give such rows a group with IFNULL, or create the table with KEY_FORMAT = 'JSON'");
     }
 
     private KStream<Key, Object[]> withValues(Step step) {
@@ -150,7 +154,7 @@ abstract sealed class Steps permits MergedSteps, PartitionedSteps {
         return build(step).stream()
                 .filter((key, row) -> hasValue(row)
                         && keeps(
-                                isOuter || key != null,
+                                isOuter || Joins.canMatch(key),
                                 Drop.NO_KEY,
                                 "The key of the join is null, and matches nothing"));
     }
@@ -188,8 +192,9 @@ abstract sealed class Steps permits MergedSteps, PartitionedSteps {
             return Rows.of(aggregation.ofTable(input.table()));
         }
         KStream<Key, Object[]> rows = withValues(step.input());
-        rows = (step.repartition() ? rows.selectKey((key, row) -> aggregation.group(row)) : rows)
-                .filter((key, row) -> hasGroup(key));
+        rows = step.repartition() || aggregation.groupsNulls()
+                ? rows.selectKey((key, row) -> aggregation.group(row)).filter((key, row) -> hasGroup(key))
+                : rows.filter((key, row) -> hasGroup(Joins.canMatch(key) ? key : null));
         rows = step.repartition()
                 ? move(rows, step.name(), Repartitioned.with(aggregation.keys(), aggregation.inputRows()))
                 : rows;

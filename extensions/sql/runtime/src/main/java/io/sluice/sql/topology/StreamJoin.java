@@ -70,7 +70,7 @@ final class StreamJoin implements ProcessorSupplier<Key, Object[], Key, Object[]
         joiner = Joins.joiner(step);
         Query.Within within = step.within().orElseThrow();
         span = within.before() + within.after();
-        grace = Joins.windows(within).gracePeriodMs();
+        grace = step.outerGrace().orElse(Joins.windows(within).gracePeriodMs());
         long leftReach = step.type() == JoinType.RIGHT ? within.before() : within.after();
         left = new Side(
                 true, new BinaryRows(step.left().shape().types()), leftReach, Joins.isOuter(step, JoinType.LEFT));
@@ -79,7 +79,7 @@ final class StreamJoin implements ProcessorSupplier<Key, Object[], Key, Object[]
                 new BinaryRows(step.right().shape().types()),
                 span - leftReach,
                 Joins.isOuter(step, JoinType.RIGHT));
-        holdsUnmatched = step.type() != JoinType.INNER && within.grace().isPresent();
+        holdsUnmatched = step.outerGrace().isPresent();
     }
 
     @Override
@@ -116,6 +116,7 @@ final class StreamJoin implements ProcessorSupplier<Key, Object[], Key, Object[]
         private RecentKeys rightKeys;
         private long sequence;
         private boolean hasMatched;
+        private boolean isLate;
 
         @Override
         public void init(ProcessorContext<Key, Object[]> context) {
@@ -134,7 +135,7 @@ final class StreamJoin implements ProcessorSupplier<Key, Object[], Key, Object[]
             long lastAccepted = record.timestamp() + span + grace;
             if (record.value() == Clock.ADVANCED) {
                 advance();
-            } else if (record.key() == null) {
+            } else if (!Joins.canMatch(record.key())) {
                 context().forward(record.withValue(joined(side, record.value(), null)));
             } else if (lastAccepted
                     < Math.max(clock.partitionTime(record), clock.watermark().expired())) {
@@ -163,6 +164,7 @@ final class StreamJoin implements ProcessorSupplier<Key, Object[], Key, Object[]
             long from = Math.max(0, record.timestamp() - other.reach());
             long to = record.timestamp() + side.reach();
             hasMatched = false;
+            isLate = false;
             if (recentKeys(other).mayHaveSince(key, from)) {
                 for (long period = periodEnd(from); period <= periodEnd(to); period += span + 1) {
                     cached.forEach(
@@ -172,6 +174,9 @@ final class StreamJoin implements ProcessorSupplier<Key, Object[], Key, Object[]
                             (end, entry, row) -> match(record, other, entry, row));
                 }
             }
+            if (isLate) {
+                clock.dropLate(record, false, environment.problems());
+            }
             recentKeys(side).add(key, record.timestamp());
             if (sequence % SEQUENCE_BLOCK == 0) {
                 rows.keepNumber(sequence + SEQUENCE_BLOCK);
@@ -180,7 +185,7 @@ final class StreamJoin implements ProcessorSupplier<Key, Object[], Key, Object[]
             byte[] row = side.rows().write(record.value());
             cached.put(periodEnd(record.timestamp()), entry, row);
             if (side.isOuter() && !hasMatched) {
-                if (holdsUnmatched && !isClosed(to)) {
+                if (!isClosed(to)) {
                     unmatched.put(to, entry, row);
                 } else {
                     context().forward(record.withValue(joined(side, record.value(), null)));
@@ -199,15 +204,13 @@ final class StreamJoin implements ProcessorSupplier<Key, Object[], Key, Object[]
         private void match(Record<Key, Object[]> record, Side other, byte[] entry, byte[] row) {
             hasMatched = true;
             long lastMatch = timeOf(entry) + other.reach();
-            if (holdsUnmatched && other.isOuter()) {
+            if (other.isOuter()) {
                 if (unmatched.get(lastMatch, entry) != null) {
                     unmatched.put(lastMatch, entry, null);
                 } else if (isClosed(lastMatch)) {
-                    environment
-                            .problems()
-                            .warning(
-                                    clock.place(),
-                                    "The row came so late that its match may have been written as unmatched. Raise GRACE PERIOD");
+                    // The other row may have been written as unmatched, which this match would contradict.
+                    isLate = true;
+                    return;
                 }
             }
             context()

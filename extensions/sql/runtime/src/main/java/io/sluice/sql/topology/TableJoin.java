@@ -87,8 +87,9 @@ final class TableJoin implements ProcessorSupplier<Key, Object[], Key, Object[]>
                 streamTime = Math.max(
                         streamTime,
                         sources.isReadingFuture() ? -1 : Math.max(record.timestamp(), clock.partitionTime(record)));
-                Bytes match =
-                        record.key() == null ? DELETED : version(keys.serialize("", record.key()), record.timestamp());
+                Bytes match = !Joins.canMatch(record.key())
+                        ? DELETED
+                        : version(keys.serialize("", record.key()), record.timestamp());
                 if (!match.equals(DELETED) || step.type() == JoinType.LEFT) {
                     context()
                             .forward(record.withValue(joiner.apply(

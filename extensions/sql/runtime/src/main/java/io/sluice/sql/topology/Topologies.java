@@ -3,6 +3,7 @@ package io.sluice.sql.topology;
 
 import io.sluice.sql.evaluation.Drop;
 import io.sluice.sql.evaluation.Evaluation;
+import io.sluice.sql.expression.ExpressionCompiler;
 import io.sluice.sql.expression.Projection;
 import io.sluice.sql.format.RowFormat;
 import io.sluice.sql.input.Input;
@@ -14,7 +15,10 @@ import io.sluice.sql.source.Key;
 import io.sluice.sql.source.Source;
 import io.sluice.sql.source.SourceWriter;
 import io.sluice.sql.source.Windowing;
+import io.sluice.sql.syntax.Expression;
+import io.sluice.sql.syntax.Node;
 import io.sluice.sql.type.RowException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -30,7 +34,7 @@ public final class Topologies {
     private Topologies() {}
 
     public static Topology persistent(Plan plan, Source sink, Input input, Environment environment) {
-        return persistent(new MergedSteps(plan, input, environment), sink);
+        return persistent(new MergedSteps(plan, input, environment, sink.key().holdsNull()), sink);
     }
 
     /** @param internal the topics that the query has, by their names without its prefix */
@@ -61,7 +65,7 @@ public final class Topologies {
         Serializer<Key> keys = InternalSerdes.keys(shape).serializer();
         Projection values = projection(plan, output -> true, environment);
         Evaluation evaluation = environment.evaluation();
-        return build(new MergedSteps(plan, input, environment), topic, Optional.empty(), record -> {
+        return build(new MergedSteps(plan, input, environment, true), topic, Optional.empty(), record -> {
             boolean deleted = record.value() == null;
             if (deleted && !shape.isTable()) {
                 return null;
@@ -80,12 +84,19 @@ public final class Topologies {
     }
 
     private static Projection projection(Plan plan, Predicate<Output> wanted, Environment environment) {
-        return environment
-                .compiler(plan.root().shape())
-                .projection(plan.outputs().stream()
-                        .filter(wanted)
-                        .map(Output::expression)
-                        .toList());
+        ExpressionCompiler compiler = environment.compiler(plan.root().shape());
+        return compiler.projection(plan.outputs().stream()
+                .filter(wanted)
+                .map(output -> typed(output, compiler))
+                .toList());
+    }
+
+    /** A stored plan keeps the type of a column, also if its expression has a wider one by now. */
+    private static Expression typed(Output output, ExpressionCompiler compiler) {
+        Expression expression = output.expression();
+        return compiler.compile(expression).type().equals(output.field().type())
+                ? expression
+                : new Expression(new Node.Cast(output.field().type()), List.of(expression), expression.position());
     }
 
     /** @param encode returns null to write nothing */

@@ -38,13 +38,7 @@ public final class Casts {
             return from.is(Kind.BYTES) ? null : value -> Values.text(value, from);
         }
         if (from.kind().isNumber()) {
-            return switch (to.kind()) {
-                case INTEGER -> value -> ((Number) value).intValue();
-                case BIGINT -> value -> ((Number) value).longValue();
-                case DOUBLE -> value -> ((Number) value).doubleValue();
-                case DECIMAL -> value -> Decimals.fit(Decimals.of((Number) value), to, RoundingMode.HALF_UP);
-                default -> null;
-            };
+            return toNumber(to);
         }
         if (from.is(Kind.DATE) && to.is(Kind.TIMESTAMP)) {
             return value -> ((LocalDate) value).atStartOfDay(ZoneOffset.UTC).toInstant();
@@ -63,7 +57,7 @@ public final class Casts {
 
     private static UnaryOperator<Object> fromText(SqlType to) {
         Function<String, Object> parse = switch (to.kind()) {
-            case BOOLEAN -> text -> startsWord(text, "true") || startsWord(text, "yes");
+            case BOOLEAN -> Casts::parseBoolean;
             case INTEGER -> Integer::valueOf;
             case BIGINT -> Long::valueOf;
             case DOUBLE -> Casts::parseDouble;
@@ -79,7 +73,7 @@ public final class Casts {
         return value -> {
             try {
                 return parse.apply(((String) value).trim());
-            } catch (NumberFormatException malformed) {
+            } catch (IllegalArgumentException malformed) {
                 throw new RowException(RowException.quote(value) + " is no " + to);
             }
         };
@@ -90,10 +84,35 @@ public final class Casts {
         return !text.isEmpty() && word.regionMatches(true, 0, text, 0, text.length());
     }
 
+    /** The cast of any number that is not null. Null if the type is no number. */
+    public static UnaryOperator<Object> toNumber(SqlType to) {
+        return switch (to.kind()) {
+            case INTEGER -> value -> Numbers.toInt(Numbers.toLong((Number) value));
+            case BIGINT -> value -> Numbers.toLong((Number) value);
+            case DOUBLE -> value -> Numbers.toDouble((Number) value);
+            case DECIMAL -> value -> Decimals.fit(Decimals.of((Number) value), to, RoundingMode.HALF_UP);
+            default -> null;
+        };
+    }
+
+    public static boolean parseBoolean(String text) {
+        boolean isTrue =
+                startsWord(text, "true") || startsWord(text, "yes") || text.equalsIgnoreCase("on") || text.equals("1");
+        if (isTrue
+                || startsWord(text, "false")
+                || startsWord(text, "no")
+                || text.equalsIgnoreCase("off")
+                || text.equals("0")) {
+            return isTrue;
+        }
+        throw new IllegalArgumentException();
+    }
+
     /** Java would read 7d and 70F as numbers, and 1e999 as infinity. */
     public static double parseDouble(String text) {
         double value = Double.parseDouble(text);
-        if (!Double.isFinite(value) || Character.isLetter(text.charAt(text.length() - 1))) {
+        boolean isWord = text.endsWith("Infinity") || text.endsWith("NaN");
+        if (!isWord && (!Double.isFinite(value) || Character.isLetter(text.charAt(text.length() - 1)))) {
             throw new NumberFormatException();
         }
         return value;
@@ -110,6 +129,9 @@ public final class Casts {
             return value -> {
                 Map<Object, Object> result = new HashMap<>();
                 Values.map(value).forEach((k, v) -> result.put(keys.apply(k), values.apply(v)));
+                if (result.size() < Values.map(value).size()) {
+                    throw new RowException("Two keys of the map are the same " + to.key());
+                }
                 return result;
             };
         }

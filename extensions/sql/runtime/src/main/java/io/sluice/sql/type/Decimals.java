@@ -63,7 +63,7 @@ public final class Decimals {
                 throw new RowException(RowException.quote(value) + " has more digits after the point than " + type);
             }
         }
-        throw new RowException(RowException.quote(value) + " does not fit into " + type);
+        throw RowException.overflow(value, type);
     }
 
     /** @throws RowException if the text is no number, or far longer than the type's values */

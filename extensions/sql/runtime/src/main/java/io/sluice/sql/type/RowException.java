@@ -6,8 +6,24 @@ package io.sluice.sql.type;
  * no stack trace, because every record of a topic may cause one.
  */
 public final class RowException extends RuntimeException {
+    private final boolean isOverflow;
+
     public RowException(String message) {
+        this(message, false);
+    }
+
+    private RowException(String message, boolean isOverflow) {
         super(message, null, false, false);
+        this.isOverflow = isOverflow;
+    }
+
+    /** @param value a number, or the calculation that gives it */
+    public static RowException overflow(Object value, SqlType type) {
+        return new RowException(quote(value) + " does not fit into " + type, true);
+    }
+
+    public boolean isOverflow() {
+        return isOverflow;
     }
 
     /** A user's text for a message: in quotes, and cut if it is long. */

@@ -29,9 +29,10 @@ public final class Times {
                 int millis = parts.group(7) == null ? 0 : Integer.parseInt((parts.group(7) + "000").substring(0, 3));
                 // ISO 8601 also calls the end of a day 24:00
                 int hour = part(parts, 4, 0);
+                boolean isEnd = hour == 24 && part(parts, 5, 0) + part(parts, 6, 0) + millis == 0;
                 return LocalDate.of(part(parts, 1, 0), part(parts, 2, 1), part(parts, 3, 1))
-                        .plusDays(hour == 24 ? 1 : 0)
-                        .atTime(hour == 24 ? 0 : hour, part(parts, 5, 0), part(parts, 6, 0), millis * 1_000_000)
+                        .plusDays(isEnd ? 1 : 0)
+                        .atTime(isEnd ? 0 : hour, part(parts, 5, 0), part(parts, 6, 0), millis * 1_000_000)
                         .toInstant(parts.group(8) == null ? ZoneOffset.UTC : ZoneOffset.of(parts.group(8)));
             }
         } catch (DateTimeException outOfRange) {

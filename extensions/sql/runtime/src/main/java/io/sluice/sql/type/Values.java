@@ -4,9 +4,11 @@ package io.sluice.sql.type;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
@@ -14,10 +16,37 @@ import java.util.stream.Collectors;
 public final class Values {
     private Values() {}
 
-    /** Orders two values of one type that is not nested. Neither is null. */
+    /**
+     * Orders two values of one type that is not nested. Neither is null. As in PostgreSQL, NaN is the largest double, and
+     * text and bytes have the order of their unsigned bytes in UTF-8.
+     */
     @SuppressWarnings("unchecked") // the class of every such type is comparable to itself
     public static int compare(Object a, Object b) {
-        return ((Comparable<Object>) a).compareTo(b);
+        return switch (a) {
+            case Double x -> Double.compare(x + 0.0, (Double) b + 0.0);
+            case String text -> compareCodePoints(text, (String) b);
+            case ByteBuffer _ -> Arrays.compareUnsigned(bytes(a), bytes(b));
+            default -> ((Comparable<Object>) a).compareTo(b);
+        };
+    }
+
+    private static int compareCodePoints(String a, String b) {
+        for (int i = 0; i < Math.min(a.length(), b.length()); i++) {
+            if (a.charAt(i) != b.charAt(i)) {
+                return Integer.compare(a.codePointAt(i), b.codePointAt(i));
+            }
+        }
+        return Integer.compare(a.length(), b.length());
+    }
+
+    /** Of two values with one type. Null equals null. */
+    public static boolean equal(Object a, Object b) {
+        return Objects.equals(canonical(a), canonical(b));
+    }
+
+    /** The form in which equal values are equal objects: -0.0 becomes 0.0. */
+    public static Object canonical(Object value) {
+        return value instanceof Double x && x == 0 ? (Object) 0.0 : value;
     }
 
     /** The elements of an array, or the fields of a struct. */

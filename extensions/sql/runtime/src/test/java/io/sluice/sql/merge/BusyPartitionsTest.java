@@ -70,9 +70,7 @@ class BusyPartitionsTest {
     @Test
     void aStreamPassesATableThatKeepsGettingDeletions() {
         PartitionQueue deletions = queue(new PartitionQueue.Reader(
-                0,
-                true,
-                record -> new SourceRow(record, Key.of(new Object[] {"k"}), null, now, null, null, false, -1)));
+                0, true, record -> new SourceRow(record, Key.of(new Object[] {"k"}), null, now, null, false, -1)));
 
         assertThat(passesBeside(deletions, Order.PRODUCED, 0)).isTrue();
     }

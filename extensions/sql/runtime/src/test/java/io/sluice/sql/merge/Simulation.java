@@ -168,7 +168,7 @@ final class Simulation {
     }
 
     static SourceRow row(ConsumerRecord<byte[], byte[]> record, long time) {
-        return new SourceRow(record, null, null, time, null, null, false, time);
+        return new SourceRow(record, null, null, time, null, false, time);
     }
 
     private void fetch(Partition partition, int most) {

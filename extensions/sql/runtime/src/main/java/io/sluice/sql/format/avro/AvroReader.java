@@ -23,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
@@ -46,7 +45,6 @@ final class AvroReader implements RowReader {
         boolean read(AvroInput in, Object[] row, int offset);
     }
 
-    private final AtomicReference<String> warning = new AtomicReference<>();
     private final Limits limits;
     private final Steps steps;
     private final int start;
@@ -59,11 +57,6 @@ final class AvroReader implements RowReader {
         this.root = layout.encoding().bare()
                 ? bare(schema, layout.fields().get(0).type())
                 : fields(schema, layout.fields(), needed::get);
-    }
-
-    @Override
-    public String takeWarning() {
-        return warning.getAndSet(null);
     }
 
     @Override
@@ -187,12 +180,12 @@ final class AvroReader implements RowReader {
     }
 
     private Decoder doublePrecision(SqlType type) {
-        UnaryOperator<Object> conversion = Conversions.readingDouble(type, warning::set);
+        UnaryOperator<Object> conversion = Conversions.reading(SqlType.DOUBLE, type);
         return in -> conversion.apply(Double.longBitsToDouble(in.readLittleEndian(8)));
     }
 
     private Decoder singlePrecision(SqlType type) {
-        UnaryOperator<Object> conversion = Conversions.readingFloat(type, warning::set);
+        UnaryOperator<Object> conversion = Conversions.readingFloat(type);
         return in -> conversion.apply((double) Float.intBitsToFloat((int) in.readLittleEndian(4)));
     }
 

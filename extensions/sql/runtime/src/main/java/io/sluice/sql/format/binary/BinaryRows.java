@@ -2,8 +2,8 @@
 package io.sluice.sql.format.binary;
 
 import io.sluice.sql.format.ByteBuilder;
-import io.sluice.sql.format.schema.Conversions;
 import io.sluice.sql.type.Kind;
+import io.sluice.sql.type.Numbers;
 import io.sluice.sql.type.RowException;
 import io.sluice.sql.type.SqlType;
 import io.sluice.sql.type.Times;
@@ -178,7 +178,7 @@ public final class BinaryRows {
         return switch (tag == 0 ? Kind.NULL : type.kind()) {
             case NULL -> null;
             case BOOLEAN -> in.get() != 0;
-            case INTEGER -> Conversions.toInt(readNumber(in));
+            case INTEGER -> Numbers.toInt(readNumber(in));
             case BIGINT -> readNumber(in);
             case DECIMAL -> {
                 int scale = (int) readNumber(in);

@@ -5,9 +5,9 @@ import io.sluice.sql.Limits;
 import io.sluice.sql.format.Layout;
 import io.sluice.sql.format.RowReader;
 import io.sluice.sql.format.TopicText;
-import io.sluice.sql.format.schema.Conversions;
 import io.sluice.sql.type.Field;
 import io.sluice.sql.type.Kind;
+import io.sluice.sql.type.Numbers;
 import io.sluice.sql.type.RowException;
 import io.sluice.sql.type.SqlType;
 import io.sluice.sql.type.Values;
@@ -40,7 +40,6 @@ final class JsonReader implements RowReader {
     private final Decoder bare;
     private final Members wrapped;
     private final ToIntFunction<byte[]> start;
-    private String warning;
 
     /** @param start finds where the JSON begins in a record */
     JsonReader(ToIntFunction<byte[]> start, Layout layout, BitSet needed, Limits limits) {
@@ -61,13 +60,6 @@ final class JsonReader implements RowReader {
         }
         in.end();
         return present;
-    }
-
-    @Override
-    public String takeWarning() {
-        String taken = warning;
-        warning = null;
-        return taken;
     }
 
     private boolean skipNull() {
@@ -114,33 +106,28 @@ final class JsonReader implements RowReader {
         if (type.is(Kind.DOUBLE) || type.is(Kind.DECIMAL)) {
             return TopicText.parse(in.token(), type);
         }
-        long number = isWhole ? in.whole() : truncated(in.token(), type);
+        long number = isWhole ? in.whole() : whole(in.token(), type);
         return switch (type.kind()) {
-            case INTEGER -> (Object) Conversions.toInt(number);
+            case INTEGER -> (Object) Numbers.toInt(number);
             case BIGINT -> (Object) number;
             default -> TopicText.time(number, type);
         };
     }
 
-    /** Drops the fraction, as ksqlDB does. An exponent could ask for more digits than the memory holds. */
-    private long truncated(String number, SqlType type) {
+    /** Reads 2.0 and 3e2, but not 2.5. An exponent could ask for more digits than the memory holds. */
+    private static long whole(String number, SqlType type) {
         double size = Math.abs(Double.parseDouble(number));
         if (number.length() > NUMBER_LENGTH_MAX || Double.isInfinite(size)) {
             throw new RowException(RowException.quote(number) + " is no " + type);
         }
         try {
-            BigDecimal exact = new BigDecimal(number);
-            long whole = size < 1 ? 0 : exact.toBigInteger().longValueExact();
-            if (warning == null && exact.compareTo(BigDecimal.valueOf(whole)) != 0) {
-                warning = RowException.quote(number) + " has lost its fraction in a column of the type " + type;
-            }
-            return whole;
+            return new BigDecimal(number).longValueExact();
         } catch (ArithmeticException | NumberFormatException outOfRange) {
             throw new RowException(RowException.quote(number) + " does not fit into " + type);
         }
     }
 
-    /** Any value can be read as a string. */
+    /** Any value can be read as a string. All but a string stay JSON. */
     private String text() {
         byte first = in.peek();
         if (first == '"') {
@@ -151,10 +138,7 @@ final class JsonReader implements RowReader {
         }
         StringJoiner elements = new StringJoiner(", ", "[", "]");
         for (boolean more = in.open('['); more; more = in.more('[')) {
-            if (warning == null && in.peek() == '"') {
-                warning = "The strings of an array have lost their quotes in a STRING. Declare it as an ARRAY";
-            }
-            elements.add(text());
+            elements.add(in.peek() == '"' ? in.compactValue() : text());
         }
         return elements.toString();
     }

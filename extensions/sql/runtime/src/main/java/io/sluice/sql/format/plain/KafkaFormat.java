@@ -44,7 +44,7 @@ public final class KafkaFormat implements RowFormat {
         }
         Kind kind = layout.fields().get(0).type().kind();
         if (kind == Kind.STRING) {
-            return needed.get(0) ? new TextReader(layout.isKey()) : new NoFormat().reader(layout, needed);
+            return needed.get(0) ? textReader(layout) : new NoFormat().reader(layout, needed);
         }
         int size = kind == Kind.INTEGER ? Integer.BYTES : Long.BYTES;
         return (data, row, offset) -> {
@@ -82,34 +82,15 @@ public final class KafkaFormat implements RowFormat {
         return (row, offset) -> row[offset] == null ? null : bytes.apply(row[offset]);
     }
 
-    /** A key is read even if the query has no use for it, so a damaged one must not cost the row. */
-    private static final class TextReader implements RowReader {
-        private final boolean isKey;
-        private String warning;
-
-        TextReader(boolean isKey) {
-            this.isKey = isKey;
-        }
-
-        @Override
-        public boolean read(byte[] data, Object[] row, int offset) {
+    private static RowReader textReader(Layout layout) {
+        return (data, row, offset) -> {
             String text = new String(data, UTF_8);
             if (Utf8.isDamaged(text, data)) {
-                String problem = RowException.quote(text) + " is not UTF-8. Check its format, or declare it as BYTES";
-                if (!isKey) {
-                    throw new RowException("The value " + problem);
-                }
-                warning = "The key " + problem;
+                throw new RowException("The " + layout.side() + " " + RowException.quote(text)
+                        + " is not UTF-8. Check its format, or declare it as BYTES");
             }
             row[offset] = text;
             return true;
-        }
-
-        @Override
-        public String takeWarning() {
-            String taken = warning;
-            warning = null;
-            return taken;
-        }
+        };
     }
 }

@@ -17,6 +17,7 @@ import io.sluice.sql.format.schema.Matching;
 import io.sluice.sql.format.schema.Steps;
 import io.sluice.sql.type.Field;
 import io.sluice.sql.type.Kind;
+import io.sluice.sql.type.Numbers;
 import io.sluice.sql.type.RowException;
 import io.sluice.sql.type.SqlType;
 import io.sluice.sql.type.Values;
@@ -27,7 +28,6 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
@@ -50,7 +50,6 @@ final class ProtobufReader implements RowReader {
      */
     private record Slot(FieldDescriptor field, int place, int member, UnaryOperator<Object> value) {}
 
-    private final AtomicReference<String> warning = new AtomicReference<>();
     private final Limits limits;
     private final Steps steps;
     private final int start;
@@ -63,11 +62,6 @@ final class ProtobufReader implements RowReader {
         this.start = start;
         this.hasSchema = layout.encoding().format().hasSchemas();
         this.root = new Message(message, layout.fields(), needed::get);
-    }
-
-    @Override
-    public String takeWarning() {
-        return warning.getAndSet(null);
     }
 
     @Override
@@ -209,7 +203,7 @@ final class ProtobufReader implements RowReader {
     /** Without the writer's schema, a number may be wider than its column. Protobuf would cut it off. */
     private Object scalar(FieldDescriptor field, CodedInputStream in) throws IOException {
         if (!hasSchema && field.getType() == FieldDescriptor.Type.INT32) {
-            return Conversions.toInt(in.readInt64());
+            return Numbers.toInt(in.readInt64());
         } else if (!hasSchema && field.getType() == FieldDescriptor.Type.BOOL) {
             long number = in.readInt64();
             if (number != 0 && number != 1) {
@@ -257,7 +251,7 @@ final class ProtobufReader implements RowReader {
 
     private UnaryOperator<Object> value(FieldDescriptor field, SqlType column) {
         if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
-            return Scalars.conversion(field, column, warning::set);
+            return Scalars.conversion(field, column);
         }
         Descriptor type = field.getMessageType();
         WellKnown known = WellKnown.of(type);

@@ -20,7 +20,6 @@ import io.sluice.sql.type.Kind;
 import io.sluice.sql.type.RowException;
 import io.sluice.sql.type.SqlType;
 import io.sluice.sql.type.Values;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -162,13 +161,10 @@ final class ProtobufWriter implements RowWriter {
         }
         Encoder present = value(column.element(), field);
         Encoder element = (value, out) -> {
-            if (value != null) {
-                present.write(value, out);
-            } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
+            if (value == null) {
                 throw new RowException("The repeated field " + field.getName() + " cannot hold null");
-            } else {
-                Scalars.write(field, zero(field), out);
             }
+            present.write(value, out);
         };
         if (!field.isPacked()) {
             return each(tagged(wireType, field, element));
@@ -178,21 +174,6 @@ final class ProtobufWriter implements RowWriter {
             if (!Values.list(value).isEmpty()) {
                 packed.write(value, out);
             }
-        };
-    }
-
-    /** A repeated field has no default of its own. */
-    private static Object zero(FieldDescriptor field) {
-        return switch (FromProtobufSchema.scalar(field).kind()) {
-            case BOOLEAN -> false;
-            case INTEGER -> 0;
-            case BIGINT -> 0L;
-            case DOUBLE -> 0.0;
-            case BYTES -> ByteBuffer.wrap(new byte[0]);
-            default ->
-                field.getType() == FieldDescriptor.Type.ENUM
-                        ? field.getEnumType().getValues().get(0).getName()
-                        : "";
         };
     }
 

@@ -14,7 +14,6 @@ import io.sluice.sql.type.Values;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** The encodings of single values. Each has the type that {@link FromProtobufSchema#scalar} names. */
@@ -48,11 +47,10 @@ final class Scalars {
     }
 
     /** Converts what {@link #read} gives into the value of a column. */
-    static UnaryOperator<Object> conversion(FieldDescriptor field, SqlType column, Consumer<String> warnings) {
+    static UnaryOperator<Object> conversion(FieldDescriptor field, SqlType column) {
         return switch (field.getType()) {
-            case FLOAT -> Conversions.readingFloat(column, warnings);
-            case DOUBLE -> Conversions.readingDouble(column, warnings);
-            case UINT64, FIXED64 -> Conversions.readingUnsigned(column, warnings);
+            case FLOAT -> Conversions.readingFloat(column);
+            case UINT64, FIXED64 -> Conversions.readingUnsigned(column);
             default -> Conversions.reading(FromProtobufSchema.scalar(field), column);
         };
     }
@@ -72,12 +70,14 @@ final class Scalars {
     static void write(FieldDescriptor field, Object value, ByteBuilder out) {
         switch (field.getType()) {
             case BOOL -> out.add((Boolean) value ? 1 : 0);
-            case INT32, INT64, UINT64 -> out.addVarint(((Number) value).longValue());
+            case INT32, INT64 -> out.addVarint(((Number) value).longValue());
             case SINT32, SINT64 -> out.addVarint(CodedOutputStream.encodeZigZag64(((Number) value).longValue()));
-            case UINT32 -> out.addVarint(unsigned(field, (Long) value));
-            case FIXED32 -> out.addLittleEndian(unsigned(field, (Long) value), Integer.BYTES);
+            case UINT32 -> out.addVarint(unsigned(field, (Long) value, Integer.SIZE));
+            case UINT64 -> out.addVarint(unsigned(field, (Long) value, Long.SIZE - 1));
+            case FIXED32 -> out.addLittleEndian(unsigned(field, (Long) value, Integer.SIZE), Integer.BYTES);
             case SFIXED32 -> out.addLittleEndian((Integer) value, Integer.BYTES);
-            case FIXED64, SFIXED64 -> out.addLittleEndian((Long) value, Long.BYTES);
+            case FIXED64 -> out.addLittleEndian(unsigned(field, (Long) value, Long.SIZE - 1), Long.BYTES);
+            case SFIXED64 -> out.addLittleEndian((Long) value, Long.BYTES);
             case FLOAT -> out.addLittleEndian(Float.floatToIntBits(Conversions.toFloat((Double) value)), Float.BYTES);
             case DOUBLE -> out.addLittleEndian(Double.doubleToLongBits((Double) value), Double.BYTES);
             case STRING -> sized(((String) value).getBytes(StandardCharsets.UTF_8), out);
@@ -91,8 +91,8 @@ final class Scalars {
         out.add(bytes);
     }
 
-    private static long unsigned(FieldDescriptor field, long value) {
-        if (value >>> Integer.SIZE != 0) {
+    private static long unsigned(FieldDescriptor field, long value, int bits) {
+        if (value >>> bits != 0) {
             throw new RowException(value + " does not fit into the field " + field.getName());
         }
         return value;

@@ -8,6 +8,7 @@ import io.sluice.sql.type.Casts;
 import io.sluice.sql.type.Coercion;
 import io.sluice.sql.type.Decimals;
 import io.sluice.sql.type.Kind;
+import io.sluice.sql.type.Numbers;
 import io.sluice.sql.type.RowException;
 import io.sluice.sql.type.SqlType;
 import io.sluice.sql.type.Times;
@@ -19,7 +20,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -43,30 +43,22 @@ public final class Conversions {
         });
     }
 
-    public static UnaryOperator<Object> readingDouble(SqlType column, Consumer<String> warnings) {
-        return column.is(Kind.DECIMAL)
-                ? value -> toDecimal((double) value, column, warnings)
-                : reading(SqlType.DOUBLE, column);
-    }
-
     /** The float arrives as a double, in which 0.1 has more digits than its writer meant. */
-    public static UnaryOperator<Object> readingFloat(SqlType column, Consumer<String> warnings) {
+    public static UnaryOperator<Object> readingFloat(SqlType column) {
         if (column.is(Kind.STRING)) {
             return value -> Float.toString(((Double) value).floatValue());
         } else if (column.is(Kind.DECIMAL)) {
-            return value ->
-                    toDecimal(Double.parseDouble(Float.toString(((Double) value).floatValue())), column, warnings);
+            return value -> toDecimal(Double.parseDouble(Float.toString(((Double) value).floatValue())), column);
         }
         return reading(SqlType.DOUBLE, column);
     }
 
     /** The number arrives as a long, which is negative if its highest bit is set. */
-    public static UnaryOperator<Object> readingUnsigned(SqlType column, Consumer<String> warnings) {
+    public static UnaryOperator<Object> readingUnsigned(SqlType column) {
         UnaryOperator<Object> small = reading(SqlType.BIGINT, column);
         UnaryOperator<Object> large = column.is(Kind.BIGINT)
                 ? value -> {
-                    warnings.accept(value + " has become negative in a BIGINT. Declare it as DECIMAL(20, 0)");
-                    return ((BigDecimal) value).longValue();
+                    throw new RowException(value + " does not fit into BIGINT. Declare it as DECIMAL(20, 0)");
                 }
                 : reading(SqlType.decimal(20, 0), column);
         return value -> (long) value >= 0
@@ -74,10 +66,10 @@ public final class Conversions {
                 : large.apply(new BigDecimal(Long.toUnsignedString((long) value)));
     }
 
-    private static BigDecimal toDecimal(double value, SqlType column, Consumer<String> warnings) {
+    private static BigDecimal toDecimal(double value, SqlType column) {
         BigDecimal rounded = Decimals.fit(Decimals.of(value), column, RoundingMode.HALF_UP);
         if (Math.abs(rounded.doubleValue() - value) > ROUNDING_ERROR_ULPS * Math.ulp(value)) {
-            warnings.accept(RowException.quote(value) + " was rounded in a column of the type " + column);
+            throw new RowException(RowException.quote(value) + " has more digits after the point than " + column);
         }
         return rounded;
     }
@@ -107,8 +99,10 @@ public final class Conversions {
     private static Optional<UnaryOperator<Object>> between(SqlType from, SqlType to) {
         boolean isWhole = from.is(Kind.INTEGER) || from.is(Kind.BIGINT);
         if (to.is(Kind.DECIMAL) && from.kind().isNumber()) {
-            RoundingMode rounding = from.is(Kind.DOUBLE) ? RoundingMode.HALF_UP : RoundingMode.UNNECESSARY;
-            return Optional.of(value -> Decimals.fit(Decimals.of((Number) value), to, rounding));
+            return Optional.of(
+                    from.is(Kind.DOUBLE)
+                            ? value -> toDecimal((double) value, to)
+                            : value -> Decimals.fit(Decimals.of((Number) value), to, RoundingMode.UNNECESSARY));
         } else if (from.equals(to)) {
             return Optional.of(UnaryOperator.identity());
         } else if (to.is(Kind.DOUBLE) && from.kind().isNumber()) {
@@ -121,7 +115,7 @@ public final class Conversions {
 
     private static Function<Long, Object> ofNumber(SqlType to) {
         return switch (to.kind()) {
-            case INTEGER -> Conversions::toInt;
+            case INTEGER -> Numbers::toInt;
             case BIGINT -> number -> number;
             case DATE -> Times::dateOfDays;
             case TIME -> Times::timeOfMillis;
@@ -145,13 +139,6 @@ public final class Conversions {
             throw new RowException(number + " does not fit into a float");
         }
         return (float) number;
-    }
-
-    public static int toInt(long number) {
-        if (number != (int) number) {
-            throw new RowException(number + " does not fit into INTEGER");
-        }
-        return (int) number;
     }
 
     /** @param unscaled the digits as one integer in two's complement, big-endian */

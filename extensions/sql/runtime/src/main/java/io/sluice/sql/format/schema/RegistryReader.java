@@ -31,7 +31,6 @@ final class RegistryReader implements RowReader {
     private final SchemaMapping mapping;
     private final Layout layout;
     private final BitSet needed;
-    private String warning;
 
     RegistryReader(Registry registry, SchemaMapping mapping, Layout layout, BitSet needed) {
         this.registry = registry;
@@ -49,23 +48,11 @@ final class RegistryReader implements RowReader {
             Message message =
                     new Message(payload.codec(), data.length - payload.bytes().remaining());
             RowReader reader = known.readers().computeIfAbsent(message, this::compile);
-            try {
-                return reader.read(data, row, offset);
-            } finally {
-                String lost = reader.takeWarning();
-                warning = warning == null ? lost : warning;
-            }
+            return reader.read(data, row, offset);
         } catch (SchemaException damaged) {
             throw new RowException(
                     "The " + layout.side() + " is no " + layout.encoding().format() + ". " + damaged.getMessage());
         }
-    }
-
-    @Override
-    public String takeWarning() {
-        String taken = warning;
-        warning = null;
-        return taken;
     }
 
     private RowReader compile(Message message) {

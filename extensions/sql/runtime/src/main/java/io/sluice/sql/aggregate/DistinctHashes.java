@@ -5,18 +5,18 @@ import io.sluice.sql.evaluation.Evaluation;
 import io.sluice.sql.type.SqlType;
 import io.sluice.sql.type.Values;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * {@code COUNT_DISTINCT} of a stream, by the algorithm "k minimum values". The state has the smallest hashes, eight
- * bytes each and in ascending order. Until it is full, their number is the count. Then the largest of them says how
- * densely the hashes lie, with a standard error of 1 / sqrt(k), or 2 %.
+ * {@code COUNT_DISTINCT} and {@code APPROX_COUNT_DISTINCT} of a stream. The state has the hashes of the values, eight bytes
+ * each and in ascending order. An estimate keeps only the 2,500 smallest, by the algorithm "k minimum values": the largest of
+ * them says how densely the hashes lie, with a standard error of 1 / sqrt(k), or 2 %. So a state with all hashes has one more
+ * byte at its end once it has that many. Stored groups of {@code COUNT_DISTINCT} may be estimates already.
  */
-record DistinctEstimate(Input input) implements StreamAccumulator {
+record DistinctHashes(Input input, boolean estimates) implements StreamAccumulator {
     private static final int HASHES = 2_500;
 
     @Override
@@ -54,7 +54,20 @@ record DistinctEstimate(Input input) implements StreamAccumulator {
                 low = middle + 1;
             }
         }
-        return low == HASHES ? state : insert(state, low * Long.BYTES, hash);
+        boolean keepsAll = !estimates && isComplete(state);
+        if (!keepsAll && low >= HASHES) {
+            return state;
+        } else if (!keepsAll && !estimates) {
+            row.problems()
+                    .warning(
+                            input.function(),
+                            "This stored group is an estimate. Create the query again for an exact count");
+        }
+        ByteBuffer after = allocate(count(state) + 1, keepsAll, row);
+        int offset = low * Long.BYTES;
+        return after.put(0, Values.bytes(state), 0, offset)
+                .putLong(offset, hash)
+                .put(offset + Long.BYTES, Values.bytes(state), offset, (count(after) - low - 1) * Long.BYTES);
     }
 
     @Override
@@ -62,30 +75,30 @@ record DistinctEstimate(Input input) implements StreamAccumulator {
         if (count(earlier) == 0) {
             return later;
         }
-        long[] hashes = LongStream.concat(all(earlier), all(later))
-                .sorted()
-                .distinct()
-                .limit(HASHES)
-                .toArray();
-        ByteBuffer merged = ByteBuffer.allocate(hashes.length * Long.BYTES);
-        merged.asLongBuffer().put(hashes);
+        long[] hashes =
+                LongStream.concat(all(earlier), all(later)).sorted().distinct().toArray();
+        ByteBuffer merged = allocate(hashes.length, !estimates && isComplete(earlier) && isComplete(later), evaluation);
+        merged.asLongBuffer().put(hashes, 0, count(merged));
         return merged;
     }
 
     @Override
     public Object result(Object state) {
-        if (count(state) < HASHES) {
+        if (isComplete(state)) {
             return (long) count(state);
         }
         double covered = get(state, HASHES - 1) / 0x1p64 + 0.5;
         return Math.max(HASHES, Math.round((HASHES - 1) / covered));
     }
 
-    private static ByteBuffer insert(Object state, int offset, long hash) {
-        byte[] before = Values.bytes(state);
-        byte[] after = Arrays.copyOf(before, Math.min(count(state) + 1, HASHES) * Long.BYTES);
-        System.arraycopy(before, offset, after, offset + Long.BYTES, after.length - offset - Long.BYTES);
-        return ByteBuffer.wrap(after).putLong(offset, hash);
+    private ByteBuffer allocate(int hashes, boolean keepsAll, Evaluation row) {
+        int bytes = keepsAll && hashes >= HASHES ? hashes * Long.BYTES + 1 : Math.min(hashes, HASHES) * Long.BYTES;
+        input.requireSize(bytes, row);
+        return ByteBuffer.allocate(bytes);
+    }
+
+    private static boolean isComplete(Object state) {
+        return ((ByteBuffer) state).capacity() != HASHES * Long.BYTES;
     }
 
     private static int count(Object state) {
