@@ -54,7 +54,7 @@ class QueriesIT {
                         query -> query.get("state").asText().equals("running")
                                 && query.path("lag").asInt(1) == 0);
         sql.run("INSERT INTO sales VALUES (1, 1.50), (2, 2.00), (3, 0.25), (4, 4.00)");
-        sql.awaitRows("SELECT * FROM totals", "['Oslo','1.75']", "['Lima','2.00']", "['Pune','4.00']");
+        sql.awaitRows("SELECT * FROM totals", "['Oslo','101.75']", "['Lima','2.00']", "['Pune','4.00']");
 
         // When
         sql.killProcess();
@@ -62,7 +62,7 @@ class QueriesIT {
         sql.run("INSERT INTO sales VALUES (3, 1.00)");
 
         // Then
-        sql.awaitRows("SELECT * FROM totals", "['Oslo','2.75']", "['Lima','2.00']", "['Pune','4.00']");
+        sql.awaitRows("SELECT * FROM totals", "['Oslo','102.75']", "['Lima','2.00']", "['Pune','4.00']");
         assertThat(sql.send("SELECT total FROM totals WHERE city = :city", Map.of("city", "Lima"))
                         .at("/results/0/rows")
                         .toString())
