@@ -74,6 +74,17 @@ class PostgresSinkIT extends WholeTableCases {
     }
 
     @Test
+    void aNumberInJsonKeepsAllItsDigits() {
+        sql("copy", "CREATE TABLE digits (id int PRIMARY KEY, n numeric)");
+        sluice.createTopics("digits");
+        sluice.create("digits", "--to", url("copy"), "--topics", "digits");
+
+        sluice.send("digits", new String[] {"1", "{'n':18446744073709551615}", "2", "{'n':1.123456789012345678}"});
+
+        awaitRows("SELECT n FROM digits ORDER BY id", "18446744073709551615", "1.123456789012345678");
+    }
+
+    @Test
     void neitherAnIdentityNorAnUnreadableOrLargeValueStopsTheSink() {
         sql("copy", "CREATE TABLE odd (id int PRIMARY KEY, n int GENERATED ALWAYS AS IDENTITY, words tsvector)");
         sluice.createTopics("odd");

@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.joining;
 import io.sluice.connectors.Change;
 import io.sluice.connectors.OldRow;
 import io.sluice.connectors.TableProblem;
+import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +73,8 @@ record TableDefinition(Dialect dialect) {
     String guess(Object value) {
         if (value instanceof Boolean) {
             return "boolean";
+        } else if (value instanceof BigDecimal) {
+            return dialect.type("numeric", "decimal(65,30)");
         } else if (value instanceof Number) {
             return value instanceof Double ? "double precision" : "bigint";
         }

@@ -15,7 +15,7 @@ import org.apache.kafka.connect.storage.Converter;
 /**
  * JSON without a schema does not show the unit of a time, nor that a string is base64. This adds a header
  * {@code sluice.TYPE.FIELD} for each such field of Debezium's rows, and leaves keys and values as they are. The headers
- * are empty, because Connect tries to parse the value of every header that a sink reads.
+ * are empty, because Connect tries to parse the value of every header that a sink reads. For a sink, {@link ExactJson} reads.
  */
 public final class TypeHeaders implements Converter {
     private static final String JSON = "org.apache.kafka.connect.json.JsonConverter";
@@ -24,11 +24,11 @@ public final class TypeHeaders implements Converter {
     private static final long MICROS_OF_YEAR_9999 = 253_370_764_800_000_000L;
 
     private final Converter json;
-    private final boolean forValues;
+    private final ExactJson reader;
 
     private TypeHeaders(Converter json, boolean forValues) {
         this.json = json;
-        this.forValues = forValues;
+        this.reader = new ExactJson(forValues);
     }
 
     /** Returns any other converter than that for JSON without schemas as it is, and also null. */
@@ -59,17 +59,9 @@ public final class TypeHeaders implements Converter {
         return json.fromConnectData(topic, schema, value);
     }
 
-    /** In a key, -0 stays 0, because the databases take both for the same row. */
-    @Override
-    public SchemaAndValue toConnectData(String topic, Headers headers, byte[] value) {
-        return forValues && value != null && headers != null && headers.lastHeader(NegativeZero.HEADER) != null
-                ? NegativeZero.read(value).orElseGet(() -> json.toConnectData(topic, value))
-                : json.toConnectData(topic, value);
-    }
-
     @Override
     public SchemaAndValue toConnectData(String topic, byte[] value) {
-        return json.toConnectData(topic, value);
+        return value == null ? SchemaAndValue.NULL : new SchemaAndValue(null, reader.read(value));
     }
 
     @Override
@@ -95,8 +87,6 @@ public final class TypeHeaders implements Converter {
             String type = value == null ? null : type(field.schema(), value, inEnvelope);
             if (type != null) {
                 add("sluice." + type + "." + field.name(), headers);
-            } else if (NegativeZero.isIn(field.schema(), value)) {
-                add(NegativeZero.HEADER, headers);
             }
         }
     }
