@@ -66,6 +66,27 @@ class ReplacementTest {
         assertThat(planning.run(statement.formatted(2))).isPresent();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            s (a INT) WITH (kafka_topic = 's1', format = 'JSON') |
+            s (a BIGINT) WITH (kafka_topic = 's1', format = 'JSON') | other columns
+            s (a INT) WITH (kafka_topic = 'r1', format = 'JSON') | another topic
+            s (a INT) WITH (kafka_topic = 's1', format = 'DELIMITED') | other formats
+            o AS SELECT a FROM s WHERE a > 0 |
+            o AS SELECT a FROM s WHERE a > 1 | another query
+            o AS SELECT b FROM s | could not define it
+            """)
+    void aSkippedStatementSaysWhatDiffers(String definition, String difference) {
+        define("JSON", "a INT");
+        planning.run("CREATE STREAM o AS SELECT a FROM s WHERE a > 0");
+
+        assertThat(planning.run("CREATE STREAM IF NOT EXISTS " + definition)).isEmpty();
+
+        assertThat(planning.warnings())
+                .hasSize(difference == null ? 0 : 1)
+                .allMatch(warning -> warning.contains(difference));
+    }
+
     @Test
     void aResultLosesAColumnOnlyWhileItsReadersArePaused() {
         String narrower = "CREATE OR REPLACE STREAM o AS SELECT a FROM s";

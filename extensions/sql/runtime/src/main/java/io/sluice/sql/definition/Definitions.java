@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -35,9 +36,15 @@ public final class Definitions {
     public static Change apply(Statement.Definition statement, Context context, Origin origin) {
         Definitions definitions = new Definitions(context, origin);
         if (statement instanceof Statement.CreateSource create) {
-            return definitions.skipped(create.target()).orElseGet(() -> definitions.create(create));
+            return definitions
+                    .skipped(create.target(), old -> Difference.of(create, old, context))
+                    .orElseGet(() -> definitions.create(create));
         } else if (statement instanceof Statement.CreateAs create) {
-            return definitions.skipped(create.target()).orElseGet(() -> definitions.create(create));
+            return definitions
+                    .skipped(
+                            create.target(),
+                            old -> Difference.of(create, old, definitions.definingQuery(old.name()), context))
+                    .orElseGet(() -> definitions.create(create));
         } else if (statement instanceof Statement.InsertSelect insert) {
             return definitions.insert(insert);
         } else if (statement instanceof Statement.Alter alter) {
@@ -56,7 +63,7 @@ public final class Definitions {
         return Optional.ofNullable(catalog.sources().get(name)).map(Entry::value);
     }
 
-    private Optional<Change> skipped(Statement.Target target) {
+    private Optional<Change> skipped(Statement.Target target, Function<Source, Optional<String>> difference) {
         return existing(target.name())
                 .filter(old -> target.ifNotExists() || !target.replace())
                 .map(old -> {
@@ -64,6 +71,10 @@ public final class Definitions {
                     if (!target.ifNotExists()) {
                         throw new SqlException(message + ". Use CREATE OR REPLACE, or drop it first");
                     }
+                    difference
+                            .apply(old)
+                            .ifPresent(what ->
+                                    context.warnings().accept(message + ", and stays as it is, although " + what));
                     return Change.of(catalog, message);
                 });
     }
