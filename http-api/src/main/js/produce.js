@@ -20,7 +20,10 @@ export async function produce(url, topic, records, options = {}) {
     body: JSON.stringify({ records }),
     signal,
   };
-  return withLogin(options, (credentials) => call(fetch, url, path, query, credentials, request));
+  // A redirect can turn the request into a GET, so after one only the offsets prove a write.
+  const isAcknowledged = (/** @type {any} */ answer, /** @type {Response} */ { redirected, status }) =>
+    Array.isArray(answer.results) || (!redirected && status === 202 && String(query.acks) === '0');
+  return withLogin(options, (credentials) => call(fetch, url, path, query, credentials, request, isAcknowledged));
 }
 
 /**
@@ -34,6 +37,7 @@ export async function produce(url, topic, records, options = {}) {
 export async function position(url, topic, producer, options = {}) {
   const { from = 0, headers, fetch = globalThis.fetch, signal } = options;
   const path = `/v1/topics/${encodeURIComponent(topic)}/producer`;
+  const request = { method: 'GET', headers, signal };
   return withLogin(options, (credentials) =>
-    call(fetch, url, path, { name: producer, from }, credentials, { method: 'GET', headers, signal }));
+    call(fetch, url, path, { name: producer, from }, credentials, request, (answer) => answer.next !== undefined));
 }

@@ -74,7 +74,7 @@ test('each request fetches a grant, and another after a 401', async () => {
       assert.doesNotMatch(String(url), /grant/);
       used.push(request.headers.authorization.replace('Bearer sluice-grant.', ''));
       const status = statuses.shift();
-      return problem(status, types[status]);
+      return status === 200 ? Response.json({ results: [], next: 0 }) : problem(status, types[status]);
     },
   };
 

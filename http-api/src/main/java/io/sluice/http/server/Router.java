@@ -49,6 +49,7 @@ final class Router {
     private static final Logger LOG = LoggerFactory.getLogger(Router.class);
 
     private static final String HEALTH = "health";
+    private static final List<String> PRECONDITIONS = List.of("If-Match", "If-None-Match", "If-Unmodified-Since");
 
     private final List<Endpoint> endpoints;
     private final HttpMetrics metrics;
@@ -128,6 +129,9 @@ final class Router {
         }
         pages.check(request);
         HttpMethod method = request.method().equals(HttpMethods.HEAD) ? HttpMethods.GET : request.method();
+        if (!method.equals(HttpMethods.GET)) {
+            refusePreconditions(request);
+        }
         TreeSet<String> allowed = new TreeSet<>();
         for (Endpoint endpoint : endpoints) {
             Optional<Map<String, String>> variables = endpoint.path().match(path);
@@ -144,6 +148,15 @@ final class Router {
         return discard.apply(request)
                 .thenApply(nothing ->
                         allowed.isEmpty() ? nothingHere(request) : wrongMethod(request, String.join(", ", allowed)));
+    }
+
+    /** The status is not 412, because a client would then read the resource and try again for ever. */
+    private static void refusePreconditions(HttpRequest request) {
+        for (String name : PRECONDITIONS) {
+            if (request.getHeader(name).isPresent()) {
+                throw bad("Sluice does not check the header " + name + ", so nothing was changed: leave it out.");
+            }
+        }
     }
 
     private CompletionStage<HttpResponse> guarded(Endpoint endpoint, Exchange exchange) {

@@ -164,6 +164,18 @@ class RouterTest {
         json(handle(once.addHeader(RawHeader.create(name, "a"))), 200);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"If-Match", "If-None-Match", "If-Unmodified-Since"})
+    void aChangeWithAPreconditionIsRefused(String name) throws Exception {
+        RawHeader condition = RawHeader.create(name, "*");
+
+        assertThat(json(handle(HttpRequest.DELETE("/things/pen").addHeader(condition)), 400)
+                        .path("detail")
+                        .asText())
+                .startsWith("Sluice does not check the header " + name);
+        json(handle(HttpRequest.GET("/things/pen").addHeader(condition)), 200);
+    }
+
     @Test
     void aListMayComeInSeveralLines() {
         HttpResponse answer = handle(HttpRequest.OPTIONS("/things/pen")

@@ -161,7 +161,8 @@ public class NodeClient {
     /** The body of a success. */
     protected JsonNode result(HttpResponse<String> response) {
         JsonNode body = parse(response.body());
-        if (response.statusCode() / 100 == 2 && (response.body().isBlank() || !body.isMissingNode())) {
+        boolean hasNoContent = response.statusCode() != 200 && response.body().isBlank();
+        if (response.statusCode() / 100 == 2 && (hasNoContent || !body.isMissingNode())) {
             return body;
         }
         // The node answers with a problem document, and Connect and the registry with a message.

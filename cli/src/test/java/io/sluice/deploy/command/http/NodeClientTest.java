@@ -71,6 +71,7 @@ class NodeClientTest {
                 "409 {\"message\": \"Connector a already exists\"} | Connector a already exists",
                 "403 {\"detail\": \"You need ALTER.\"} | You need ALTER.",
                 "401 {\"detail\": \"Wrong.\"} | not logged in (see --client-config): Wrong.",
+                "'200  ' | answered 200, and not as a node of Sluice does",
                 "200 <html> | answered 200, and not as a node of Sluice does"
             })
     void aRefusalIsOneLine(String answer, String line) {

@@ -36,9 +36,12 @@ export async function call(method, path, body, patienceMs = method === 'GET' ? S
   } catch (error) {
     throw new Refused(0, 'no-answer', error.name === 'TimeoutError' ? 'The node did not answer in time.' : 'The node does not answer.');
   }
-  if (response.status === 204) return null;
   const answer = await response.json().catch(() => null);
-  if (response.ok) return answer;
+  if (response.ok) {
+    // A redirect can turn a change into a GET, and a proxy may answer with its login page.
+    if ((answer !== null || response.status !== 200) && (method === 'GET' || !response.redirected)) return answer;
+    throw new Refused(0, 'no-answer', 'The answer did not come from Sluice. If a proxy asks you to log in, reload the page.');
+  }
   const kind = String(answer?.type ?? '').replace('urn:sluice:problem:', '');
   // the errors of Kafka Connect and the schema registry have a message instead of a detail
   throw new Refused(response.status, kind, answer?.detail ?? answer?.message ?? `The node answered ${response.status} ${response.statusText}.`, answer);
