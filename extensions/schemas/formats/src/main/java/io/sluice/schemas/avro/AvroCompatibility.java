@@ -12,7 +12,7 @@ import org.apache.avro.SchemaCompatibility;
  * its steps are counted beforehand: it compares all branches of two unions, and lists a problem once for each path to it.
  */
 final class AvroCompatibility {
-    private static final int EXPLAINED_MAX = 100;
+    static final int EXPLAINED_MAX = 100;
 
     private final SchemaLimits limits;
     private final IdentityHashMap<Schema, IdentityHashMap<Schema, Long>> visited = new IdentityHashMap<>();
@@ -24,14 +24,16 @@ final class AvroCompatibility {
 
     static List<String> problems(Schema reader, Schema writer, SchemaLimits limits) {
         new AvroCompatibility(limits).differences(reader, writer);
-        return SchemaCompatibility.checkReaderWriterCompatibility(reader, writer)
-                .getResult()
-                .getIncompatibilities()
-                .stream()
-                .limit(EXPLAINED_MAX)
-                .map(problem -> path(reader, problem.getLocation()) + ": " + explain(problem))
-                .distinct()
-                .toList();
+        List<String> unreadable =
+                SchemaCompatibility.checkReaderWriterCompatibility(reader, writer)
+                        .getResult()
+                        .getIncompatibilities()
+                        .stream()
+                        .limit(EXPLAINED_MAX)
+                        .map(problem -> path(reader, problem.getLocation()) + ": " + explain(problem))
+                        .distinct()
+                        .toList();
+        return unreadable.isEmpty() ? AvroMeaning.problems(reader, writer) : unreadable;
     }
 
     /** The most problems that the library can list for a pair. */

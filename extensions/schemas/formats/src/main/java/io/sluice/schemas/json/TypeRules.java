@@ -3,7 +3,9 @@ package io.sluice.schemas.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
+import io.sluice.schemas.ConnectTypes;
 import java.util.Map;
+import java.util.Optional;
 
 /** The rules of compatibility for two shapes that are not combinations. */
 final class TypeRules {
@@ -27,6 +29,7 @@ final class TypeRules {
                     reader);
         } else {
             compareBounds(writer.schema(), reader, problems);
+            compareMeanings(writer, reader, problems);
             switch (reader.kind()) {
                 case OBJECT -> objects.compare(writer.schema(), reader.schema(), problems);
                 case ARRAY -> compareItems(writer.schema(), reader.schema(), problems);
@@ -35,6 +38,33 @@ final class TypeRules {
             }
         }
         return problems;
+    }
+
+    private static void compareMeanings(Shape writer, Shape reader, Problems problems) {
+        Optional<String> written = meaning(writer);
+        Optional<String> read = meaning(reader);
+        if (written.isPresent() && read.isPresent() && !written.equals(read)) {
+            problems.add(
+                    Problems.here(),
+                    "the reader has %s and the writer %s, so values would change. Keep the type, or add a new property",
+                    read.get(),
+                    written.get());
+        }
+    }
+
+    /** What annotations say about a value that does not describe itself. A decimal that is a number does. */
+    private static Optional<String> meaning(Shape shape) {
+        JsonNode source = shape.schema().source;
+        String title = source.path("title").asText();
+        return switch (shape.kind()) {
+            case INTEGER, NUMBER -> ConnectTypes.unit(title);
+            case STRING ->
+                title.equals(ConnectTypes.DECIMAL)
+                        ? Optional.of("a decimal of scale "
+                                + source.at("/connect.parameters/scale").asInt())
+                        : Optional.ofNullable(source.path("contentEncoding").textValue());
+            default -> Optional.empty();
+        };
     }
 
     private void compareValues(Shape writer, Shape reader, Problems problems) {

@@ -74,7 +74,13 @@ final class ProtobufCompatibility {
         messages(Declarations.nestedMessages(writer), reader::findNestedTypeByName);
         for (FieldDescriptor written : writer.getFields()) {
             FieldDescriptor read = reader.findFieldByNumber(written.getNumber());
-            if (read != null) {
+            FieldDescriptor namesake = reader.findFieldByName(written.getName());
+            if (namesake != null && namesake.getNumber() != written.getNumber()) {
+                problem(
+                        written,
+                        "it has the number " + namesake.getNumber() + " for the reader and " + written.getNumber()
+                                + " for the writer; keep the number, or use a new name too");
+            } else if (read != null) {
                 field(read, written);
             } else if (written.isRequired()) {
                 problem(written, "the reader lacks this required field; keep it in both schemas");
@@ -98,7 +104,7 @@ final class ProtobufCompatibility {
             problem(
                     reader,
                     "the reader has " + type(reader) + " where the writer has " + type(writer)
-                            + "; keep the type, or use a new field number");
+                            + "; keep the type, or add a new field");
         } else if (reader.getLiteType().isPackable()
                 && !readLabel.isEmpty()
                 && !writtenLabel.isEmpty()
@@ -106,8 +112,19 @@ final class ProtobufCompatibility {
             problem(
                     reader,
                     "it is " + readLabel + " for the reader and " + writtenLabel
-                            + " for the writer; keep the label, or use a new field number");
+                            + " for the writer; keep the label, or add a new field");
+        } else {
+            steps += constants(writer.isMapField() ? writer.getMessageType().getField(1) : writer);
+            limits.requireSteps(steps);
+            ProtobufMeaning.change(reader, writer)
+                    .ifPresent(change -> problem(reader, change + "; keep that as it is, or add a new field"));
         }
+    }
+
+    private static int constants(FieldDescriptor field) {
+        return field.getJavaType() == JavaType.ENUM
+                ? field.getEnumType().getValues().size()
+                : 0;
     }
 
     private boolean compareTypes(FieldDescriptor reader, FieldDescriptor writer) {
@@ -165,7 +182,7 @@ final class ProtobufCompatibility {
             problem(
                     read,
                     "the writer can set " + names(List.copyOf(byOrigin.values()))
-                            + " together, but the reader's oneof keeps only one; use new field numbers");
+                            + " together, but the reader's oneof keeps only one; add new fields");
         }
     }
 

@@ -132,6 +132,14 @@ class AvroSchemaTest {
             'a','type':'int' | 'b','type':'int','aliases':['a'] |
             'a','type':['null','int'] | 'a','type':['int'] | Keep each branch
             'a','type':'int' | 'a','type':{'type':'int','logicalType':'date'} |
+            'a','type':{'type':'bytes','logicalType':'decimal','precision':6,'scale':2} | 'a','type':{'type':'bytes','logicalType':'decimal','precision':9,'scale':2} |
+            'a','type':{'type':'bytes','logicalType':'decimal','precision':6,'scale':2} | 'a','type':['null',{'type':'bytes','logicalType':'decimal','precision':9,'scale':4}] | $.a: the reader has a decimal of scale 4 and the writer a decimal of scale 2
+            'a','type':['null','string'] | 'a','type':['null',{'type':'bytes','logicalType':'decimal','precision':6}] | and the writer string
+            'a','type':{'type':'bytes','logicalType':'decimal','precision':6} | 'a','type':'bytes' | the reader has bytes
+            'a','type':{'type':'array','items':{'type':'long','logicalType':'timestamp-millis'}} | 'b','aliases':['a'],'type':{'type':'array','items':{'type':'long','logicalType':'timestamp-micros'}} | $.b[*]: the reader has timestamp-micros
+            'a','type':{'type':'int','logicalType':'date'} | 'a','type':['null',{'type':'long','logicalType':'timestamp-millis'}] | and the writer date
+            'a','type':{'type':'long','connect.name':'io.debezium.time.Timestamp'} | 'a','type':{'type':'long','connect.name':'io.debezium.time.MicroTimestamp'} | values would change
+            'a','type':{'type':'long','connect.name':'io.debezium.time.Timestamp'} | 'a','type':{'type':'long','logicalType':'local-timestamp-millis'} |
             'a','type':{'type':'enum','name':'E','symbols':['X','Y']} | 'a','type':{'type':'enum','name':'E','symbols':['X']} | symbols [Y]
             'a','type':{'type':'enum','name':'E','symbols':['X','Y']} | 'a','type':{'type':'enum','name':'E','symbols':['X'],'default':'X'} |
             'a','type':{'type':'fixed','name':'F','size':1} | 'a','type':{'type':'fixed','name':'G','size':1} | the alias F

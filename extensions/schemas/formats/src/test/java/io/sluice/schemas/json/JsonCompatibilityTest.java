@@ -166,4 +166,20 @@ class JsonCompatibilityTest {
         assertThat(with.apply("@int").problemsReading(with.apply("@num"), false))
                 .hasSize(1);
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {type:'integer',title:'io.debezium.time.Timestamp'} | {type:'integer',title:'io.debezium.time.MicroTimestamp'} | true
+            {type:'integer',title:'io.debezium.time.Date'} | {oneOf:[{type:'null'},{type:'integer',title:'io.debezium.time.Time'}]} | true
+            {type:'integer',title:'io.debezium.time.Date'} | {type:'integer',title:'org.apache.kafka.connect.data.Date'} | false
+            {type:'string',contentEncoding:'base64'} | {type:'string',contentEncoding:'base16'} | true
+            {type:'string',DECIMAL:{scale:'2'}} | {type:'string',DECIMAL:{scale:'4'}} | true
+            {type:'number',DECIMAL:{scale:'2'}} | {type:'number',DECIMAL:{scale:'4'}} | false
+            """)
+    void aValueKeepsItsMeaning(String writer, String reader, boolean isRefused) {
+        String decimal = "title:'org.apache.kafka.connect.data.Decimal','connect.parameters'";
+
+        assertThat(problems(writer.replace("DECIMAL", decimal), reader.replace("DECIMAL", decimal)))
+                .hasSize(isRefused ? 1 : 0);
+    }
 }

@@ -26,13 +26,21 @@ class ProtobufCompatibilityTest {
             3 | bytes a = 1; | M a = 1; | M.a: the reader has message M
             3 | M a = 1; | N a = 1; message N {} | M.a: the reader has message M.N
             2 | optional group G = 1 {} | optional G g = 1; message G {} | M.g: the reader has message M.G where the writer has group
-            3 | map<int32, M> a = 1; map<bool, M> b = 2; | map<uint64, M> z = 1; |
+            3 | map<int32, M> a = 1; map<bool, M> b = 2; | map<int64, M> z = 1; |
+            3 | map<int32, M> a = 1; | map<uint64, M> a = 1; | M.a: the reader's uint64 changes values
+            3 | int32 a = 1; | optional int64 a = 1; |
+            3 | int32 a = 1; | int32 b = 1; int32 a = 2; | M.a: it has the number 2 for the reader and 1
+            3 | int32 a = 1; | int32 a = 2; | M.a: it has the number 2
+            3 | E a = 1; enum E { X = 0; Y = 1; Z = 2; } | E a = 1; enum E { X = 0; Z = 1; Y = 2; } | M.a: Y is 2 for the reader and 1
+            2 | optional int32 a = 1 [default = 5]; | optional int32 a = 1; | M.a: the reader has another default
+            2 | optional int32 a = 1 [default = 5]; | optional int64 a = 1 [default = 5]; |
             3 | map<int32, M> a = 1; | map<sint32, M> a = 1; | M.a: the reader has map<sint32
             3 | map<bool, M> a = 1; | map<bool, bytes> a = 1; | M.a: the reader has map<bool, bytes>
             3 | map<bool, M> a = 1; | repeated AEntry a = 1; message AEntry {} | M.a: the reader has message
             3 | repeated double a = 1; | optional double a = 1; | M.a: it is optional for the reader and repeated
             2 | required bool a = 1; | optional bool a = 1; | M.a: it is optional for the reader and required
-            3 | repeated double a = 1; repeated M b = 2; | double a = 1; optional M b = 2; |
+            3 | double a = 1; optional M b = 2; | repeated double a = 1; repeated M b = 2; |
+            3 | repeated string a = 1; | string a = 1; | M.a: the reader keeps only one
             3 | optional bool a = 1; optional bool b = 2; | bool a = 1; |
             3 | oneof o { M a = 1; M b = 2; } | M c = 3; |
             3 | oneof o { M a = 1; M b = 2; } | M a = 1; M b = 2; |
@@ -52,25 +60,40 @@ class ProtobufCompatibilityTest {
     }
 
     @Test
-    void scalarsStayInTheirGroup() {
-        Map<ProtobufSchema, String> groups = new LinkedHashMap<>();
-        for (String group : List.of(
-                "int32 int64 uint32 uint64 bool E F",
+    void aScalarIsReadOnlyByTypesThatKeepItsValues() {
+        Map<String, String> readers = new LinkedHashMap<>();
+        for (String types : List.of(
+                "bool int32 int64 uint32 uint64 E F",
+                "int32 int64 E F",
+                "E F int32 int64",
+                "F E int32 int64",
+                "uint32 int64 uint64",
                 "sint32 sint64",
-                "fixed32 sfixed32",
-                "fixed64 sfixed64",
                 "string bytes",
-                "float",
-                "double")) {
-            for (String type : group.split(" ", -1)) {
-                groups.put(proto3("enum E { X = 0; } enum F { Y = 0; } message M { " + type + " a = 1; }"), group);
-            }
+                "bytes string")) {
+            readers.put(types.split(" ", -1)[0], types);
         }
+        List.of("int64", "uint64", "sint64", "fixed32", "sfixed32", "fixed64", "sfixed64", "float", "double")
+                .forEach(type -> readers.put(type, type));
 
-        groups.forEach(
-                (reader, read) -> groups.forEach((writer, written) -> assertThat(reader.problemsReading(writer, false))
-                        .as(reader.text() + writer.text())
-                        .hasSize(read.equals(written) ? 0 : 1)));
+        readers.forEach((writer, expected) -> assertThat(readers.keySet())
+                .filteredOn(reader ->
+                        scalar(reader).problemsReading(scalar(writer), false).isEmpty())
+                .as(writer)
+                .containsExactlyInAnyOrder(expected.split(" ", -1)));
+    }
+
+    private static ProtobufSchema scalar(String type) {
+        return proto3("enum E { X = 0; } enum F { Y = 0; } message M { " + type + " a = 1; }");
+    }
+
+    @Test
+    void theTwoDecimalsAreNotInterchangeable() {
+        String text = "import 'OWNER/type/decimal.proto'; message M { OWNER.type.Decimal a = 1; }";
+
+        assertThat(proto3(text.replace("OWNER", "google"))
+                        .problemsReading(proto3(text.replace("OWNER", "confluent")), false))
+                .anyMatch(line -> line.startsWith("M.a: the reader has google.type.Decimal"));
     }
 
     @Test
