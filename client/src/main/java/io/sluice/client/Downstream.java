@@ -13,6 +13,12 @@ interface Downstream<T> {
 
     void onComplete();
 
+    /** {@link #onNext} has thrown, and nothing follows. */
+    default void onThrown(Throwable error) {
+        Thread thread = Thread.currentThread();
+        thread.getUncaughtExceptionHandler().uncaughtException(thread, error);
+    }
+
     static <T> Downstream<T> of(Flow.Subscriber<? super T> subscriber) {
         return new Downstream<>() {
             @Override

@@ -138,10 +138,9 @@ abstract class LivePublication<T> extends LiveStream implements Flow.Subscriptio
             downstream.onNext(element);
             return true;
         } catch (RuntimeException | Error e) {
-            // rule 2.13: the subscriber has cancelled, and whoever watches the threads hears why
+            // By rule 2.13, a subscriber that throws has cancelled.
             cancelled = true;
-            Thread thread = Thread.currentThread();
-            thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
+            downstream.onThrown(e);
             return false;
         }
     }

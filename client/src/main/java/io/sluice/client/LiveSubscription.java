@@ -1,14 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.client;
 
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Carries out what a {@link SubscriptionCore} decides, and has the timer of its commits. */
 final class LiveSubscription extends LivePublication<Record> implements SubscriptionOutput {
     private final Subscribe what;
     private final SubscriptionCore core;
+    private final Queue<Positions> confirmations = new ConcurrentLinkedQueue<>();
     private ScheduledFuture<?> commits;
 
     /** @param queue whether the group of {@code what} is a share group */
@@ -30,7 +36,15 @@ final class LiveSubscription extends LivePublication<Record> implements Subscrip
     }
 
     void commit(Positions processed) {
-        post(() -> core.onCommit(processed));
+        if (!isOver()) {
+            confirmations.add(processed);
+            post(() -> confirmations().forEach(core::onCommit));
+        }
+    }
+
+    @Override
+    public List<Positions> confirmations() {
+        return Stream.generate(confirmations::poll).takeWhile(Objects::nonNull).toList();
     }
 
     @Override

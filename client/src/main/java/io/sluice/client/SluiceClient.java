@@ -91,7 +91,7 @@ public final class SluiceClient implements AutoCloseable {
     /** Records of topics. Nothing happens until somebody subscribes. */
     public RecordPublisher subscribe(Subscribe what) {
         Objects.requireNonNull(what, "what");
-        return new RecordPublisher(downstream -> open(what, false, downstream));
+        return new RecordPublisher(what, (chosen, downstream) -> open(chosen, false, downstream));
     }
 
     /**

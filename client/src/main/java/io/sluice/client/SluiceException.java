@@ -37,6 +37,9 @@ public final class SluiceException extends RuntimeException {
     /** The function of {@link SluiceClient.Builder#grant} has failed. */
     public static final String NO_GRANT = "NO_GRANT";
 
+    /** A warning that a member of a group has received records and confirmed none. */
+    public static final String NOT_CONFIRMED = "NOT_CONFIRMED";
+
     /** A warning that a table has found the same key in several partitions. */
     public static final String DUPLICATE_KEY = "DUPLICATE_KEY";
 

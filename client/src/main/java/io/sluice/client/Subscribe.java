@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,6 +29,8 @@ public final class Subscribe {
         }
     }
 
+    private static final Duration COMMIT_INTERVAL = Duration.ofSeconds(5);
+
     private SortedMap<String, Set<Integer>> topics = new TreeMap<>();
     private StartFrom from = StartFrom.latest();
     private String filter;
@@ -39,7 +42,7 @@ public final class Subscribe {
     private SlowReaderPolicy policy = SlowReaderPolicy.PAUSE;
     private Isolation isolation = Isolation.READ_COMMITTED;
     private long limit = Long.MAX_VALUE;
-    private Duration commitEvery = Duration.ofSeconds(5);
+    private Optional<Duration> commitEvery = Optional.empty();
     private SubscriptionListener listener = SubscriptionListener.NONE;
 
     private Subscribe() {}
@@ -158,8 +161,9 @@ public final class Subscribe {
     }
 
     /**
-     * Of a group: how often the records that {@code onNext} has returned from count as processed for the group; zero for never, if
-     * {@link RecordPublisher#commit} says so instead. If not called: 5 seconds, and at the end.
+     * For groups: commits the records for which {@code onNext} has returned, this often and at the end; zero for never. Behind an operator
+     * that buffers records, a crash then loses them. If not called, only what the program confirms is committed: see
+     * {@link RecordPublisher#commit(Record)} and {@link RecordPublisher#forEach}.
      */
     public Subscribe commitEvery(Duration interval) {
         if (interval.isNegative() || (interval.toMillis() == 0 && !interval.isZero())) {
@@ -167,7 +171,7 @@ public final class Subscribe {
                     "can't commit every " + interval + ": expected at least 1 ms, or zero for never");
         }
         Subscribe changed = new Subscribe(this);
-        changed.commitEvery = interval;
+        changed.commitEvery = Optional.of(interval);
         return changed;
     }
 
@@ -208,13 +212,23 @@ public final class Subscribe {
         return limit;
     }
 
-    /** Zero if it does not commit by itself, or is no group's. */
+    /** Zero if it never commits by itself, or is no group's. */
     Duration commitEvery() {
-        return from instanceof StartFrom.Group ? commitEvery : Duration.ZERO;
+        return from instanceof StartFrom.Group ? commitEvery.orElse(COMMIT_INTERVAL) : Duration.ZERO;
     }
 
     boolean commitsByItself() {
         return !commitEvery().isZero();
+    }
+
+    /** Whether a delivered record counts as processed only when the program says so. */
+    boolean needsConfirmation() {
+        return from instanceof StartFrom.Group && commitEvery.isEmpty();
+    }
+
+    /** For a subscriber that has processed a record when {@code onNext} returns. */
+    Subscribe confirmedByDelivery() {
+        return needsConfirmation() ? commitEvery(COMMIT_INTERVAL) : this;
     }
 
     SubscriptionListener listener() {

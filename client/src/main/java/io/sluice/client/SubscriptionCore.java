@@ -37,6 +37,9 @@ final class SubscriptionCore implements PublisherCore {
     /** The only subscription of its socket. */
     static final String ID = "s";
 
+    /** A program that has confirmed nothing for this many intervals, which is a minute, is warned. */
+    static final int NEGLECTED_COMMITS_MAX = 12;
+
     /** What a node may do better next time, or another node now. */
     private static final Set<String> RETRIABLE = Set.of(
             "LEADER_NOT_AVAILABLE",
@@ -87,8 +90,8 @@ final class SubscriptionCore implements PublisherCore {
 
     private State state = State.WAITING;
 
-    /** Of a group: what it may commit. */
-    private final SortedMap<TopicPartition, Long> delivered = new TreeMap<>();
+    private final GroupProgress progress = new GroupProgress();
+    private int neglectedCommits;
 
     /** The subscriber has left in the middle of a frame, so the node's position is ahead of what was processed. */
     private boolean undelivered;
@@ -163,6 +166,7 @@ final class SubscriptionCore implements PublisherCore {
         if (!isGroup() || state == State.OVER) {
             return;
         }
+        progress.confirmed(processed);
         if (state == State.RUNNING) {
             out.send(new ClientFrame.Commit(ID, processed));
         } else {
@@ -174,16 +178,26 @@ final class SubscriptionCore implements PublisherCore {
         }
     }
 
-    /**
-     * Of a group that commits by itself: what was delivered since the last time was processed. A frame for each partition: that one has passed to another
-     * member, so that it is refused, is no reason not to commit the others.
-     */
+    /** Commits what is processed, and what needs no processing. */
     void onCommitDue() {
         if (!queue && what.commitsByItself() && state == State.RUNNING) {
-            delivered.forEach(
-                    (partition, next) -> onCommit(Positions.NONE.with(partition.topic(), partition.partition(), next)));
-            delivered.clear();
+            progress.takeCommits().forEach(positions -> out.send(new ClientFrame.Commit(ID, positions)));
         }
+        if (progress.isNeglected() && ++neglectedCommits == NEGLECTED_COMMITS_MAX) {
+            warnOfNeglect();
+        }
+    }
+
+    /** It is logged too, because most programs that make this mistake have no listener. */
+    private void warnOfNeglect() {
+        progress.warned();
+        SluiceException warning = new SluiceException(
+                SluiceException.NOT_CONFIRMED,
+                "no record of " + what.topics().keySet() + " was confirmed, so the group will receive them all again;"
+                        + " call RecordPublisher.commit, or use forEach",
+                positions());
+        PublisherCore.super.onWarning(warning);
+        onWarning(warning);
     }
 
     boolean isGroup() {
@@ -277,8 +291,8 @@ final class SubscriptionCore implements PublisherCore {
             }
         } else if (frame instanceof ServerFrame.Records records) {
             onRecords(records);
-        } else if (frame instanceof ServerFrame.Progress progress) {
-            progress.positions().offsets().forEach(this::passed);
+        } else if (frame instanceof ServerFrame.Progress reached) {
+            reached.positions().offsets().forEach(this::passed);
             out.listener().onProgress(positions());
         } else if (frame instanceof ServerFrame.CaughtUp caughtUp) {
             onCaughtUp(caughtUp.positions());
@@ -308,12 +322,8 @@ final class SubscriptionCore implements PublisherCore {
                         partition.topic(), partition.partition(), expected, entry.getValue(), Gap.Reason.DELETED));
             }
         }
-        if (state == State.RUNNING) {
-            // the group has spread its partitions anew: of those that stayed it may still commit
-            delivered.keySet().retainAll(at.offsets().keySet());
-        } else {
-            delivered.clear();
-        }
+        // After a rebalance, the partitions that stayed may still be committed.
+        progress.keepOnly(state == State.RUNNING ? at.offsets().keySet() : Set.of());
         state = State.RUNNING;
         began = true;
         if (snapshots == null) {
@@ -377,6 +387,9 @@ final class SubscriptionCore implements PublisherCore {
             }
             next = record.offset() + 1;
             moved(partition, next);
+            if (!queue && what.needsConfirmation()) {
+                progress.awaitConfirmation(partition, next);
+            }
         }
         if (frame.next() < next) {
             violated("the node sent position " + frame.next() + " of " + partition
@@ -417,7 +430,7 @@ final class SubscriptionCore implements PublisherCore {
     private void moved(TopicPartition partition, long next) {
         positions.put(partition, next);
         if (isGroup()) {
-            delivered.put(partition, next);
+            progress.moved(partition, next);
         }
     }
 
@@ -514,8 +527,12 @@ final class SubscriptionCore implements PublisherCore {
     }
 
     private void over() {
+        out.confirmations().forEach(this::onCommit);
         onCommitDue();
         state = State.OVER;
         out.disconnect();
+        if (progress.isNeglected()) {
+            warnOfNeglect();
+        }
     }
 }

@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SubscriptionCoreTest {
+    private static final Subscribe GROUP = Subscribe.to("t").from(StartFrom.group("g"));
+
     private static final String A = "ws://a/v1/subscribe";
     private static final String B = "ws://b/v1/subscribe";
 
@@ -458,8 +461,19 @@ class SubscriptionCoreTest {
     }
 
     @Test
+    void withoutConfirmationsAGroupCommitsNothingAndWarnsOnce() {
+        begin(GROUP, 100, 1000);
+        core.onRequest(5);
+        core.onFrame(records(2, 0, 1));
+        done.clear();
+        IntStream.range(0, SubscriptionCore.NEGLECTED_COMMITS_MAX).forEach(_ -> core.onCommitDue());
+        core.onCancel();
+        assertThat(done).containsExactly("warning NOT_CONFIRMED", "disconnect");
+    }
+
+    @Test
     void aGroupCommitsWhatWasDelivered() {
-        begin(Subscribe.to("t").from(StartFrom.group("g")), 100, 1000);
+        begin(GROUP.confirmedByDelivery(), 100, 1000);
         core.onCommitDue();
         core.onRequest(5);
         core.onFrame(records(2, 0, 1));
@@ -475,7 +489,7 @@ class SubscriptionCoreTest {
 
     @Test
     void aGroupCommitsPastMarkersAndAbortedRecordsOnce() {
-        begin(Subscribe.to("t").from(StartFrom.group("g")), 100, 1000);
+        begin(GROUP.confirmedByDelivery(), 100, 1000);
         core.onRequest(5);
         core.onFrame(records(2, 0, 1));
         for (int heartbeat = 0; heartbeat < 2; heartbeat++) {
@@ -487,7 +501,7 @@ class SubscriptionCoreTest {
 
     @Test
     void progressDoesNotCommitRecordsThatTheSubscriberLeft() {
-        begin(Subscribe.to("t").from(StartFrom.group("g")), 100, 1000);
+        begin(GROUP.confirmedByDelivery(), 100, 1000);
         core.onRequest(9);
         cancelledAt = 2;
         core.onFrame(records(4, 0, 1, 2, 3));
@@ -499,7 +513,7 @@ class SubscriptionCoreTest {
 
     @Test
     void aPartitionMayComeBackToAMemberFromFurtherBehind() {
-        begin(Subscribe.to("t").from(StartFrom.group("g")), 100, 1000);
+        begin(GROUP.confirmedByDelivery(), 100, 1000);
         core.onRequest(9);
         core.onFrame(records(5, 3, 4));
         core.onFrame(records(2, 1));
@@ -510,20 +524,8 @@ class SubscriptionCoreTest {
     }
 
     @Test
-    void eachPartitionIsCommittedByItself() {
-        begin(Subscribe.to("t").from(StartFrom.group("g")), 100, 1000);
-        core.onRequest(9);
-        core.onFrame(records(1, 0));
-        core.onFrame(new ServerFrame.Records(
-                "s", "t", 1, 8, 10, List.of(new Record("t", 1, 7, 0, null, new byte[10], List.of()))));
-        done.clear();
-        core.onCommitDue();
-        assertThat(done).containsExactly("Commit[id=s, positions=t:0=1]", "Commit[id=s, positions=t:1=8]");
-    }
-
-    @Test
     void whenTheGroupSpreadsItsPartitionsAnewOnlyWhatStayedIsCommitted() {
-        begin(Subscribe.to("t").from(StartFrom.group("g")), 100, 1000);
+        begin(GROUP.confirmedByDelivery(), 100, 1000);
         core.onRequest(9);
         core.onFrame(records(1, 0));
         core.onFrame(new ServerFrame.Records(
@@ -538,7 +540,7 @@ class SubscriptionCoreTest {
     /** The subscriber cancels in the middle of a frame: what is behind was not processed. */
     @Test
     void whatNobodyTookIsNotCommitted() {
-        begin(Subscribe.to("t").from(StartFrom.group("g")), 100, 1000);
+        begin(GROUP.confirmedByDelivery(), 100, 1000);
         core.onRequest(9);
         cancelledAt = 2;
         core.onFrame(records(4, 0, 1, 2, 3));
@@ -549,7 +551,7 @@ class SubscriptionCoreTest {
 
     @Test
     void aGroupMayLeaveCommitsToItsSubscriber() {
-        begin(Subscribe.to("t").from(StartFrom.group("g")).commitEvery(java.time.Duration.ZERO), 100, 1000);
+        begin(GROUP.commitEvery(java.time.Duration.ZERO), 100, 1000);
         core.onRequest(9);
         core.onFrame(records(1, 0));
         done.clear();
@@ -561,7 +563,7 @@ class SubscriptionCoreTest {
 
     @Test
     void aCommitWithoutAConnectionIsAWarning() {
-        begin(Subscribe.to("t").from(StartFrom.group("g")), 100, 1000);
+        begin(GROUP.confirmedByDelivery(), 100, 1000);
         core.onRequest(9);
         core.onFrame(records(1, 0));
         core.onLost("cut");
@@ -574,7 +576,7 @@ class SubscriptionCoreTest {
 
     @Test
     void aGroupComesBackAsAGroup() {
-        begin(Subscribe.to("t").from(StartFrom.group("g")), 100, 1000);
+        begin(GROUP.confirmedByDelivery(), 100, 1000);
         core.onRequest(5);
         core.onFrame(records(2, 0, 1));
         core.onLost("cut");

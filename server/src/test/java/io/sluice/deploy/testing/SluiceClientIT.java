@@ -242,9 +242,7 @@ class SluiceClientIT {
             create(shared, 2);
             produce(client, Produce.to(topic), 0, 100);
             Subscribe member = Subscribe.to(topic).from(StartFrom.group("workers"));
-            Taking first = new Taking();
-            client.subscribe(member.limit(100)).subscribe(first);
-            assertThat(first.end.get(60, TimeUnit.SECONDS)).isEqualTo("complete");
+            client.subscribe(member.limit(100)).forEach(_ -> {}).get(60, TimeUnit.SECONDS);
 
             // When
             produce(client, Produce.to(topic), 100, 120);
