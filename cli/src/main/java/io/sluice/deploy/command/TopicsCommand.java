@@ -72,7 +72,7 @@ public final class TopicsCommand {
         }
     }
 
-    @Command(description = "Create a topic.")
+    @Command(description = "Create a topic, unless it exists with these settings.")
     void create(
             @Mixin Connection connection,
             @Mixin Output output,
@@ -93,7 +93,8 @@ public final class TopicsCommand {
                             description =
                                     "A setting of the topic, such as cleanup.policy=compact or retention.ms=3600000. Can be repeated.")
                     Map<String, String> configs,
-            @Option(names = "--if-not-exists", description = "Do not fail if the topic exists.") boolean ifNotExists)
+            @Option(names = "--if-not-exists", description = "Only warn if the topic exists with other settings.")
+                    boolean ifNotExists)
             throws Exception {
         List<NewTopic> topics = names.stream()
                 .map(name -> new NewTopic(name, partitions, replicas).configs(configs == null ? Map.of() : configs))
@@ -101,7 +102,8 @@ public final class TopicsCommand {
         List<Map<String, Object>> json = new ArrayList<>();
         try (Admin admin = connection.admin()) {
             var results = admin.createTopics(topics);
-            for (String name : names) {
+            for (NewTopic topic : topics) {
+                String name = topic.name();
                 try {
                     int count = connection.await(results.numPartitions(name));
                     short factor =
@@ -110,15 +112,45 @@ public final class TopicsCommand {
                             + " each");
                     json.add(ordered("topic", name, "created", true, "partitions", count, "replicas", factor));
                 } catch (TopicExistsException exists) {
-                    if (!ifNotExists) {
-                        throw CommandFailure.failed("topic " + name + " already exists", exists);
+                    Differences differences = differences(connection, admin, topic);
+                    if (differences.list().isEmpty()) {
+                        output.say(name + " already exists");
+                    } else if (ifNotExists) {
+                        output.warn(differences.sentence("topic " + name));
+                    } else {
+                        throw CommandFailure.failed(differences.sentence("topic " + name), exists);
                     }
-                    output.say(name + " already exists");
-                    json.add(ordered("topic", name, "created", false));
+                    json.add(ordered("topic", name, "created", false, "differences", differences.list()));
                 }
             }
         }
         output.printedJson(json);
+    }
+
+    /** Only what the command line states is compared. */
+    private static Differences differences(Connection connection, Admin admin, NewTopic wanted) throws Exception {
+        Differences differences = new Differences();
+        String name = wanted.name();
+        try {
+            List<TopicPartitionInfo> partitions = connection
+                    .await(admin.describeTopics(List.of(name)).topicNameValues().get(name))
+                    .partitions();
+            if (wanted.numPartitions() > 0) {
+                differences.compare("--partitions", partitions.size(), wanted.numPartitions());
+            }
+            if (wanted.replicationFactor() > 0) {
+                differences.compare(
+                        "--replicas", partitions.getFirst().replicas().size(), (int) wanted.replicationFactor());
+            }
+            if (!wanted.configs().isEmpty()) {
+                Map<String, String> own =
+                        Configs.ofTopic(connection, admin, name).describe(false);
+                wanted.configs().forEach((key, value) -> differences.compare(key, own.get(key), value));
+            }
+        } catch (AuthorizationException | UnknownTopicOrPartitionException unseen) {
+            differences.add("its settings can't be compared: " + unseen.getMessage());
+        }
+        return differences;
     }
 
     @Command(description = "Show the partitions and settings of topics, and the sizes of tiered ones.")

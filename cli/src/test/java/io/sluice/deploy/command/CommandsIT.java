@@ -155,10 +155,14 @@ class CommandsIT {
 
     @Test
     void aTopicThatExistsIsNotMadeAgain() {
-        sluice("topics", "create", topic);
+        String[] create = {"topics", "create", topic, "-p2", "-r1", "-cretention.ms=3600000"};
+        sluice(create);
+        String differs = "sluice: topic " + topic + " already exists, but --partitions is 2 instead of 3\n";
 
-        assertThat(failing("topics", "create", topic)).isEqualTo("sluice: topic " + topic + " already exists\n");
-        assertThat(sluice("topics", "create", topic, "--if-not-exists")).isEqualTo(topic + " already exists\n");
+        assertThat(sluice(create)).isEqualTo(topic + " already exists\n");
+        assertThat(failing("topics", "create", topic, "-p3")).isEqualTo(differs);
+        run(0, withBootstrap("topics", "create", topic, "-cretention.ms=7", "--if-not-exists"));
+        assertThat(err.toString()).contains("retention.ms is 3600000 instead of 7");
     }
 
     @Test

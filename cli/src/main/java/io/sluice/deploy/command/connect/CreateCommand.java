@@ -4,7 +4,9 @@ package io.sluice.deploy.command.connect;
 import static io.sluice.deploy.command.TopicsCommand.ordered;
 import static io.sluice.deploy.command.TopicsCommand.plural;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.deploy.command.CommandFailure;
+import io.sluice.deploy.command.Differences;
 import io.sluice.deploy.command.Output;
 import io.sluice.deploy.command.ProgressLine;
 import java.io.IOException;
@@ -13,7 +15,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,7 +28,7 @@ import picocli.CommandLine.Parameters;
 /** {@code sluice connect create}. It checks what it can before it stores anything, the cheap things first. */
 @Command(
         name = "create",
-        description = "Create a connector, and wait until its tasks run.",
+        description = "Create a connector unless it exists with these settings, and wait until its tasks run.",
         footer = {
             "",
             "If the address has a user, the password comes from $" + Secret.VARIABLE
@@ -103,8 +108,10 @@ final class CreateCommand implements Callable<Integer> {
 
         ConnectClient client = options.client();
         Connector connector = new Connector(client, name);
-        if (connector.find().isPresent()) {
-            throw CommandFailure.failed("connector " + name + " already exists; sluice connect configure changes it");
+        Optional<JsonNode> existing = connector.find();
+        if (existing.isPresent()) {
+            requireUnchanged(connector, existing.get(), settings, preset);
+            return 0;
         }
         Plugins plugins = Plugins.of(client, output::warn);
         plugins.requireInstalled(type);
@@ -121,7 +128,7 @@ final class CreateCommand implements Callable<Integer> {
         }
         validation.tableList().ifPresent(list -> {
             settings.put(AddedTables.LIST, list);
-            settings.putIfAbsent("sluice.all.tables", "true");
+            settings.putIfAbsent(StoredSettings.ALL_TABLES, "true");
         });
         warnOfMissingTopics(client);
         String deadLetters = settings.get("errors.deadletterqueue.topic.name");
@@ -139,6 +146,27 @@ final class CreateCommand implements Callable<Integer> {
         }
         report(tasks, createTopics(client, preset), deadLetters);
         return 0;
+    }
+
+    private void requireUnchanged(Connector connector, JsonNode overview, Map<String, String> settings, Preset preset) {
+        StoredSettings stored = new StoredSettings(connector.settings());
+        Set<String> prompted = Stream.of(secret, preset.passwordSetting())
+                .filter(key -> key != null && !settings.containsKey(key))
+                .collect(Collectors.toSet());
+        Differences differences = stored.differences(settings, prompted);
+        if (!differences.list().isEmpty()) {
+            throw CommandFailure.failed(
+                    differences.sentence("connector " + name) + "; sluice connect configure changes it");
+        }
+        boolean isHalted = List.of(Connector.PAUSED, Connector.STOPPED)
+                .contains(overview.path("state").asText());
+        int tasks = isHalted ? 0 : connector.awaitRunning("already exists");
+        output.printedJson(ordered("name", name, "created", false, "tasks", tasks));
+        output.say(name + " already exists: " + plural(tasks, "task") + " running");
+        if (!stored.secrets().isEmpty()) {
+            output.say("secrets are not compared; sluice connect configure --secret changes "
+                    + String.join(", ", stored.secrets()));
+        }
     }
 
     private void checkOptions() {
