@@ -9,6 +9,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.AbstractConfig;
@@ -89,8 +90,9 @@ final class FilesSettings extends AbstractConfig {
     ObjectStore openStore(int timeoutMs) {
         String url = getString(URL);
         Matcher bucket = BUCKET.matcher(url);
-        if (url.matches("file:///[^?#]+")) {
-            return new FolderStore(Path.of(URI.create(url.replace(" ", "%20")).getPath()));
+        Optional<Path> folder = folder();
+        if (folder.isPresent()) {
+            return new FolderStore(folder.get());
         } else if (!bucket.matches()) {
             throw new IllegalArgumentException("must be " + FORMS + ". A bucket's name has 3 to 63 lower-case letters,"
                     + " digits, dots or hyphens, and a prefix has letters, digits and / . - _ =."
@@ -106,6 +108,13 @@ final class FilesSettings extends AbstractConfig {
                 secret(SECRET_KEY),
                 getBoolean(CHAIN),
                 Duration.ofMillis(timeoutMs)));
+    }
+
+    /** Empty for a bucket. */
+    Optional<Path> folder() {
+        return Optional.of(getString(URL))
+                .filter(url -> url.matches("file:///[^?#]+"))
+                .map(url -> Path.of(URI.create(url.replace(" ", "%20")).getPath()));
     }
 
     /** The store's advice names the settings of a node. */

@@ -3,6 +3,8 @@ package io.sluice.connectors.files;
 
 import io.sluice.log.tier.ObjectStore;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -21,6 +23,9 @@ import org.apache.kafka.connect.sink.SinkTask;
 
 /** Connects {@link Buffers} to Connect. If the store fails, so does the task, and the node restarts it. */
 public final class FilesSinkTask extends SinkTask {
+    /** The store creates this folder with its first write, which is that of the validation. */
+    private static final String MARKER = ".work";
+
     private final LineFormat format = new LineFormat();
     private ObjectStore store;
     private Admin admin;
@@ -35,6 +40,7 @@ public final class FilesSinkTask extends SinkTask {
     public void start(Map<String, String> values) {
         var settings = new FilesSettings(values);
         store = settings.openStore(settings.getInt(FilesSettings.TIMEOUT));
+        settings.folder().ifPresent(this::requireMarker);
         admin = Admin.create(settings.originalsWithPrefix("sluice.admin."));
         buffers = new Buffers(
                 store,
@@ -42,6 +48,20 @@ public final class FilesSinkTask extends SinkTask {
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 settings.getInt(FilesSettings.INTERVAL),
                 settings.getInt(FilesSettings.BUFFER));
+    }
+
+    /** A share that is not mounted looks like a new folder, and records written there would be hidden by the mount. */
+    private void requireMarker(Path folder) {
+        try {
+            // A store that has seen the marker once fails whenever it is gone.
+            store.list("_probe/", "");
+        } catch (IOException e) {
+            throw new ConnectException(FilesSettings.explain(e));
+        }
+        if (!Files.isDirectory(folder.resolve(MARKER))) {
+            throw new ConnectException("The folder " + folder + " lacks the sink's marker " + MARKER
+                    + ". Mount it on this node. If it is the right folder, create the folder " + MARKER + " in it");
+        }
     }
 
     @Override
