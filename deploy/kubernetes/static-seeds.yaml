@@ -257,8 +257,7 @@ spec:
                 fieldRef:
                   fieldPath: metadata.annotations['sluice.io/settings']
         - name: tmp
-          emptyDir:
-            sizeLimit: 64Mi
+          emptyDir: {}
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -150,9 +150,9 @@ tolerations:
       - path: sluice.properties
         fieldRef:
           fieldPath: metadata.annotations['sluice.io/settings']
+{{- /* Connectors stage large files here, and the kubelet would evict the broker for exceeding a size limit. */}}
 - name: tmp
-  emptyDir:
-    sizeLimit: 64Mi
+  emptyDir: {}
 {{- if include "sluice.secured" . }}
 - name: tls
   secret:
