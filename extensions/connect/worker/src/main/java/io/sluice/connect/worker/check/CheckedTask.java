@@ -129,8 +129,7 @@ final class CheckedTask extends SourceTask {
         Optional<SourceDatabase.Slot> restoredSlot = isRestored ? database.slot() : Optional.empty();
         // These reads can take long, and the plan must be fresh when it is carried out.
         Optional<Coverage> stored = store.read(settings.name());
-        Map<String, ?> offset =
-                context.offsetStorageReader().offset(Map.of("server", settings.get("topic.prefix", "")));
+        Map<String, ?> offset = storedOffset();
         restoredSlot.ifPresent(slot -> SlotCheck.requireNoGap(settings, slot, offset));
         Plan plan = database.plan();
         if (!plan.canStart()) {
@@ -167,6 +166,10 @@ final class CheckedTask extends SourceTask {
         }
     }
 
+    private Map<String, ?> storedOffset() {
+        return context.offsetStorageReader().offset(Map.of("server", settings.get("topic.prefix", "")));
+    }
+
     private boolean hasNewTables() throws SQLException {
         Thread.currentThread().setContextClassLoader(stream.getClass().getClassLoader());
         try (SourceDatabase database = open()) {
@@ -176,7 +179,11 @@ final class CheckedTask extends SourceTask {
 
     /** Debezium would wait half an hour for a lost slot, while its task seems to run and can't be stopped. */
     private void requireUsableSlot(SourceDatabase database) throws SQLException {
-        Optional<SourceDatabase.Slot> lost = database.slot().filter(SourceDatabase.Slot::lost);
+        Optional<SourceDatabase.Slot> slot = database.slot();
+        if (slot.isEmpty() && settings.isPostgres() && settings.streams()) {
+            SlotCheck.requireNoPosition(settings, storedOffset());
+        }
+        Optional<SourceDatabase.Slot> lost = slot.filter(SourceDatabase.Slot::lost);
         if (lost.isPresent()) {
             monitor.refresh(settings.name());
             throw new ConnectException("The replication slot is lost, and so are changes; run SELECT"

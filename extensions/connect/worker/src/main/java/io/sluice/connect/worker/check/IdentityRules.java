@@ -30,7 +30,12 @@ final class IdentityRules {
     }
 
     boolean removesIdentity(Table table) {
-        return identity(table).equals("NOTHING") || (identity(table).equals("DEFAULT") && table.lacksKey());
+        return switch (identity(table)) {
+            case "NOTHING" -> true;
+            case "DEFAULT" -> table.lacksKey();
+            case "FULL" -> table.is(Trait.GENERATED);
+            default -> false;
+        };
     }
 
     /** What gives the table an identity, or a full one. */
@@ -38,8 +43,8 @@ final class IdentityRules {
         String identity = identity(table);
         boolean improves = identity.equals("FULL")
                 ? !table.is(Trait.FULL_IDENTITY)
-                : !identity.isEmpty() && table.is(Trait.NO_IDENTITY) && !removesIdentity(table);
-        return improves && !table.is(Trait.NOT_OWNED)
+                : !identity.isEmpty() && table.is(Trait.NO_IDENTITY);
+        return improves && !removesIdentity(table) && !table.is(Trait.NOT_OWNED)
                 ? Optional.of("ALTER TABLE " + table.quoted() + " REPLICA IDENTITY "
                         + identity.replaceFirst("^INDEX", "USING INDEX"))
                 : Optional.empty();

@@ -24,7 +24,12 @@ record PostgresSource(DebeziumSettings settings, Connection connection) implemen
     private static final String TABLES = """
             WITH policy AS (SELECT polrelid, polpermissive, pg_get_expr(polqual, polrelid) = 'true' AS shows_all
                 FROM pg_policy WHERE polcmd IN ('r', '*') AND EXISTS (SELECT FROM unnest(polroles) r
-                    WHERE CASE r WHEN 0 THEN true ELSE pg_has_role(r, 'USAGE') END))
+                    WHERE CASE r WHEN 0 THEN true ELSE pg_has_role(r, 'USAGE') END)),
+            generated AS (SELECT attrelid, array_agg(attnum) AS columns FROM pg_attribute a
+                WHERE current_setting('server_version_num')::int >= 180000 AND atthasdef AND NOT attisdropped
+                    AND to_jsonb(a) ->> 'attgenerated' NOT IN ('', COALESCE(
+                        (SELECT to_jsonb(b) ->> 'pubgencols' FROM pg_publication b WHERE pubname = ?), ''))
+                GROUP BY attrelid)
             SELECT n.nspname, n.nspname || '.' || c.relname, format('%I.%I', n.nspname, c.relname),
                 pn.nspname || '.' || p.relname,
                 concat_ws(',',
@@ -39,9 +44,13 @@ record PostgresSource(DebeziumSettings settings, Connection connection) implemen
                         THEN 'ROW_SECURITY' END,
                     CASE WHEN NOT pg_has_role(c.relowner, 'USAGE') THEN 'NOT_OWNED' END,
                     CASE WHEN k.indrelid IS NULL THEN 'NO_KEY' WHEN NOT k.indimmediate THEN 'DEFERRABLE_KEY' END,
-                    CASE WHEN (c.relreplident = 'f' OR c.relreplident = 'd' AND k.indimmediate AND k.indisvalid
-                        OR c.relreplident = 'i'
-                            AND c.oid IN (SELECT indrelid FROM pg_index WHERE indisreplident AND indisvalid))
+                    CASE WHEN g.attrelid IS NOT NULL THEN 'GENERATED' END,
+                    CASE WHEN k.indkey::int2[] && g.columns THEN 'GENERATED_KEY' END,
+                    CASE WHEN (c.relreplident = 'f' AND g.attrelid IS NULL
+                        OR c.relreplident = 'd' AND k.indimmediate AND k.indisvalid
+                            AND (k.indkey::int2[] && g.columns) IS NOT TRUE
+                        OR c.relreplident = 'i' AND EXISTS (SELECT FROM pg_index x WHERE x.indrelid = c.oid
+                            AND x.indisreplident AND x.indisvalid AND (x.indkey::int2[] && g.columns) IS NOT TRUE))
                         IS NOT TRUE THEN 'NO_IDENTITY' END,
                     CASE WHEN c.relreplident = 'f' THEN 'FULL_IDENTITY' END,
                     CASE WHEN CAST(? AS boolean) AND format('%I.%I', n.nspname, c.relname) NOT IN
@@ -51,6 +60,7 @@ record PostgresSource(DebeziumSettings settings, Connection connection) implemen
                         JOIN pg_publication b ON b.oid = prpubid WHERE pubname = ?) THEN 'LISTED' END)
             FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
                 LEFT JOIN pg_index k ON k.indrelid = c.oid AND k.indisprimary
+                LEFT JOIN generated g ON g.attrelid = c.oid
                 LEFT JOIN pg_inherits i ON i.inhrelid = c.oid AND c.relispartition
                 LEFT JOIN pg_class p ON p.oid = i.inhparent
                 LEFT JOIN pg_namespace pn ON pn.oid = p.relnamespace
@@ -104,10 +114,11 @@ record PostgresSource(DebeziumSettings settings, Connection connection) implemen
     public Plan plan() throws SQLException {
         boolean omitsColumns = settings.has("column.include.list") || settings.has("column.exclude.list");
         String name = publicationName();
-        List<Table> tables =
-                rows(connection, TABLES, String.valueOf(omitsColumns), String.valueOf(publishes()), name, name).stream()
-                        .map(PostgresSource::table)
-                        .toList();
+        List<Table> tables = rows(
+                        connection, TABLES, name, String.valueOf(omitsColumns), String.valueOf(publishes()), name, name)
+                .stream()
+                .map(PostgresSource::table)
+                .toList();
         if (!publishes()) {
             return Plan.withoutPublication(settings, tables);
         }

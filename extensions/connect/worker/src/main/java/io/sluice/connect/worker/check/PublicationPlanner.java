@@ -191,7 +191,10 @@ final class PublicationPlanner {
                     Refuses.ALWAYS,
                     table,
                     IdentityRules.SETTING + " leaves " + table.quoted()
-                            + " without a replica identity, so PostgreSQL would refuse to update or delete its rows; choose FULL");
+                            + " without a replica identity, so PostgreSQL would refuse to update or delete its rows; choose "
+                            + (table.is(Trait.GENERATED)
+                                    ? "DEFAULT, with a key of columns that are not generated"
+                                    : "FULL"));
         }
     }
 
@@ -206,6 +209,11 @@ final class PublicationPlanner {
     }
 
     private static String identityLine(Table table, String effect) {
+        if (table.is(Trait.GENERATED)) {
+            return table.quoted() + " has no replica identity without generated columns, so PostgreSQL " + effect + "; "
+                    + (table.lacksKey() ? "give it a primary key of other columns that is not deferrable, and " : "")
+                    + "run ALTER TABLE " + table.quoted() + " REPLICA IDENTITY DEFAULT";
+        }
         String lack = table.is(Trait.DEFERRABLE_KEY) ? "a deferrable primary key" : "no replica identity";
         return table.quoted() + " has " + (table.is(Trait.NO_KEY) ? "no primary key" : lack) + ", so PostgreSQL "
                 + effect
@@ -224,7 +232,9 @@ final class PublicationPlanner {
                     "PostgreSQL " + (createsForAll ? "would refuse" : "refuses") + " to update or delete rows of "
                             + Finding.names(others) + ", which the publication " + publication.quoted()
                             + (createsForAll ? " would cover; " + USE_FILTER + ", or" : " covers;")
-                            + " give each a primary key or REPLICA IDENTITY FULL"));
+                            + (others.stream().anyMatch(table -> table.is(Trait.GENERATED))
+                                    ? " give each a primary key without generated columns, and REPLICA IDENTITY DEFAULT"
+                                    : " give each a primary key or REPLICA IDENTITY FULL")));
         }
         return !createsForAll || tables.stream().noneMatch(this::lacksIdentity);
     }
@@ -235,7 +245,9 @@ final class PublicationPlanner {
                     + (isReplacedByPartitions(parent)
                             ? "a new partition is copied only after its check"
                             : "PostgreSQL will refuse updates and deletes in a new partition")
-                    + "; give the table and each new partition REPLICA IDENTITY FULL"));
+                    + (parent.is(Trait.GENERATED)
+                            ? "; give it a primary key without generated columns"
+                            : "; give the table and each new partition REPLICA IDENTITY FULL")));
         }
         String begin = "the publication " + publication.quoted();
         if (needsIdentity && (createsForAll || publication.allTables())) {

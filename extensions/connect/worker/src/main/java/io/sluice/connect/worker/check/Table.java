@@ -24,6 +24,10 @@ record Table(String schema, String name, String quoted, String parent, Set<Trait
         NOT_OWNED,
         NO_KEY,
         DEFERRABLE_KEY,
+        /** It has a generated column that is not published, which PostgreSQL 18 allows in no replica identity. */
+        GENERATED,
+        /** Such a column is part of its primary key. */
+        GENERATED_KEY,
         NO_IDENTITY,
         FULL_IDENTITY,
         /** The publication sends no changes under its name. */
@@ -41,7 +45,7 @@ record Table(String schema, String name, String quoted, String parent, Set<Trait
     }
 
     boolean lacksKey() {
-        return is(Trait.NO_KEY) || is(Trait.DEFERRABLE_KEY);
+        return is(Trait.NO_KEY) || is(Trait.DEFERRABLE_KEY) || is(Trait.GENERATED_KEY);
     }
 
     boolean showsAllRows() {

@@ -39,6 +39,23 @@ class PlanTest {
     }
 
     @Test
+    void aFullIdentityIsNeitherAdvisedNorSetBesideAGeneratedColumn() {
+        Table full = table("docs", null, Trait.UNPUBLISHED, Trait.GENERATED, Trait.FULL_IDENTITY, Trait.NO_IDENTITY);
+        Table keyed = table("docs", null, Trait.UNPUBLISHED, Trait.GENERATED);
+
+        for (Plan plan : List.of(
+                plan(settings(), OWN, full), plan(settings(IdentityRules.SETTING + "=s.docs:FULL"), OWN, keyed))) {
+            assertThat(plan.statements()).isEmpty();
+            assertThat(plan.findings())
+                    .map(Finding::line)
+                    .singleElement()
+                    .asString()
+                    .contains("DEFAULT")
+                    .doesNotContain("FULL");
+        }
+    }
+
+    @Test
     void aListOfCheckedTablesReplacesThePublicationForAll() {
         var settings = settings("publication.autocreate.mode=", "table.include.list=s.f.*");
 

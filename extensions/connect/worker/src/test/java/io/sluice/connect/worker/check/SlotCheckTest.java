@@ -2,10 +2,12 @@
 package io.sluice.connect.worker.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,5 +35,15 @@ class SlotCheckTest {
 
         // Then
         assertThat(failure != null).as("%s", failure).isEqualTo(fails);
+    }
+
+    @Test
+    void aMissingSlotIsALossOnlyOnceTheStreamHasBegun() {
+        var settings = new DebeziumSettings(Map.of("slot.name", "sluice_shop"));
+
+        SlotCheck.requireNoPosition(settings, null);
+        SlotCheck.requireNoPosition(settings, Map.of("lsn", 7, "snapshot", "INITIAL"));
+        assertThatThrownBy(() -> SlotCheck.requireNoPosition(settings, Map.of("lsn", 7)))
+                .hasMessageContainingAll("sluice_shop is gone", "empty the copies");
     }
 }

@@ -16,6 +16,7 @@ import java.util.Optional;
  *
  * @param anyShape whether it is an array that no constraint keeps flat. PostgreSQL ignores the declared dimensions
  * @param fullIdentity the statements that give its table and the partitions a full replica identity; null if they have it
+ * @param allowsFullIdentity false if PostgreSQL would then refuse updates, as version 18 does beside a generated column
  */
 record PostgresColumn(
         PostgresType type,
@@ -23,7 +24,8 @@ record PostgresColumn(
         boolean generated,
         boolean deferrableKey,
         boolean toastable,
-        String fullIdentity) {
+        String fullIdentity,
+        boolean allowsFullIdentity) {
     static final String QUERY = """
             WITH RECURSIVE domains AS (
                 SELECT oid, typbasetype AS base, typtypmod AS modifier
@@ -38,10 +40,12 @@ record PostgresColumn(
                      FROM pg_class p
                      WHERE p.oid = ANY (c.oid || ARRAY(
                              SELECT relid::oid FROM pg_partition_tree(c.oid) WHERE c.relkind = 'p' AND isleaf))
-                         AND p.relreplident <> 'f') AS full_identity
+                         AND p.relreplident <> 'f') AS full_identity,
+                    current_setting('server_version_num')::int < 180000 OR NOT EXISTS (SELECT FROM pg_attribute
+                        WHERE attrelid = c.oid AND attgenerated <> '' AND NOT attisdropped) AS allows_full_identity
                 FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
                 WHERE c.relkind IN ('r', 'p') AND n.nspname !~ '^pg_' OFFSET 0)
-            SELECT c.relation, a.attname AS name, c.full_identity,
+            SELECT c.relation, a.attname AS name, c.full_identity, c.allows_full_identity,
                 format_type(a.atttypid, a.atttypmod) AS declared,
                 COALESCE(e.typname, t.typname) AS base, COALESCE(e.typtype, t.typtype) AS kind,
                 COALESCE(d.modifier, a.atttypmod) AS modifier, d.oid IS NOT NULL AS is_domain,
@@ -84,7 +88,8 @@ record PostgresColumn(
                 row.getBoolean("is_generated"),
                 row.getBoolean("deferrable_key"),
                 row.getBoolean("toastable"),
-                row.getString("full_identity"));
+                row.getString("full_identity"),
+                row.getBoolean("allows_full_identity"));
     }
 
     List<Finding> findings(SourceSettings settings) {
@@ -101,8 +106,11 @@ record PostgresColumn(
         if (settings.readsChanges()) {
             lossInChanges(settings).map(Finding::warning).ifPresent(findings::add);
             if (fullIdentity != null && !generated && type.lacksPlaceholder(settings)) {
-                findings.add(new Finding(
-                        "Debezium loses a large value when an update leaves it alone; run " + fullIdentity, true));
+                String remedy = allowsFullIdentity
+                        ? "run " + fullIdentity
+                        : "a generated column rules out a full replica identity, so drop that, or " + LEAVE_OUT;
+                findings.add(
+                        new Finding("Debezium loses a large value when an update leaves it alone; " + remedy, true));
             }
         }
         return findings;

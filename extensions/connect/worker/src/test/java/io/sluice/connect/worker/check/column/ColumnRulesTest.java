@@ -137,7 +137,8 @@ class ColumnRulesTest {
                 false,
                 false,
                 true,
-                fullIdentity);
+                fullIdentity,
+                true);
     }
 
     private static SourceSettings presetWith(String changes) {
