@@ -86,12 +86,12 @@ final class SqlClient extends NodeClient {
         }
     }
 
-    /** Events go to {@code lines} and leave the body empty. Any other answer is the body. */
+    /** Events go to {@code lines} and leave an empty object as the body. Any other answer is the body. */
     private static BodyHandler<String> into(EventLines lines) {
         return head -> head.headers().firstValue("Content-Type").orElse("").startsWith("text/event-stream")
                 ? BodySubscribers.mapping(BodySubscribers.ofPublisher(), bytes -> {
                     bytes.subscribe(BodySubscribers.fromLineSubscriber(lines));
-                    return "";
+                    return "{}";
                 })
                 : BodySubscribers.ofString(UTF_8);
     }
