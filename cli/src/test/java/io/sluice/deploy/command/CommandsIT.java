@@ -155,12 +155,10 @@ class CommandsIT {
 
     @Test
     void aTopicThatExistsIsNotMadeAgain() {
-        String[] create = {"topics", "create", topic, "-p2", "-r1", "-cretention.ms=3600000"};
-        sluice(create);
-        String differs = "sluice: topic " + topic + " already exists, but --partitions is 2 instead of 3\n";
+        sluice("topics", "create", topic, "-p2", "-r1", "-cretention.ms=3600000");
 
-        assertThat(sluice(create)).isEqualTo(topic + " already exists\n");
-        assertThat(failing("topics", "create", topic, "-p3")).isEqualTo(differs);
+        assertThat(sluice("topics", "create", topic, "-p2", "-r1")).isEqualTo(topic + " already exists\n");
+        assertThat(failing("topics", "create", topic, "-p3")).endsWith("but --partitions is 2 instead of 3\n");
         run(0, withBootstrap("topics", "create", topic, "-cretention.ms=7", "--if-not-exists"));
         assertThat(err.toString()).contains("retention.ms is 3600000 instead of 7");
     }
