@@ -27,6 +27,12 @@ sealed interface Expression {
     /** The field has text, and the text passes the test. */
     record TextTest(Field.Text field, Predicate<ByteBuffer> test) implements Test {}
 
+    /** The field has bytes. Unlike a test of them, this has an answer for every record. */
+    record HasBytes(Field.Text field) implements Test {}
+
+    /** The field is in an empty list, which is never true. */
+    record InNothing(Field field) implements Test {}
+
     /** The field is a JSON string that passes the test. */
     record StringTest(Field.Json field, Predicate<String> test) implements Test {}
 

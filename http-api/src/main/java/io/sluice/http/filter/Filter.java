@@ -108,7 +108,28 @@ public final class Filter implements IndexedFilter {
                 return value(string.field()) instanceof Expression.Text found
                         && string.test().test(found.text());
             }
-            return exists(((Expression.Exists) asked).field());
+            if (asked instanceof Expression.HasBytes has) {
+                return bytes(has.field()) != null;
+            }
+            return asked instanceof Expression.Exists exists && exists(exists.field());
+        }
+
+        /** Whether the test is about a value that the record does not have. One that asks for its presence is not. */
+        boolean lacksValueFor(Expression.Test test) {
+            return switch (test) {
+                case Expression.Exists _, Expression.HasBytes _ -> false;
+                case Expression.Compare compare
+                when compare.literal() == Expression.Constant.NULL -> value(compare.field()) == null;
+                default -> !hasValue(test.field());
+            };
+        }
+
+        private boolean hasValue(Field field) {
+            if (field instanceof Field.Text text) {
+                return bytes(text) != null;
+            }
+            Literal value = value(field);
+            return value != null && value != Expression.Constant.NULL;
         }
 
         private boolean exists(Field field) {

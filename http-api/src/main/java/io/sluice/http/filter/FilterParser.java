@@ -43,8 +43,6 @@ final class FilterParser {
 
     private static final List<String> TEXT_OPERATORS = List.of("startsWith", "contains", "icontains", "glob");
 
-    private static final Expression NEVER = new Expression.Not(new Expression.Exists(Field.Partition.INSTANCE));
-
     private final List<Token> tokens;
     private final JsonFields.Builder jsonFields;
     private final Parameters parameters;
@@ -182,7 +180,7 @@ final class FilterParser {
     private Expression anyOf(Field field, List<Token> literals) throws FilterSyntaxException {
         int size = literals.size();
         return switch (size) {
-            case 0 -> NEVER;
+            case 0 -> new Expression.InNothing(field);
             case 1 -> compare(field, Operator.EQUAL, literals.get(0));
             default ->
                 new Expression.Or(
@@ -213,7 +211,7 @@ final class FilterParser {
 
     /** A record without key or value has null there; one without a header has nothing that could be null. */
     private static Expression isNull(Field.Text field) {
-        Expression noBytes = new Expression.Not(new Expression.TextTest(field, bytes -> true));
+        Expression noBytes = new Expression.Not(new Expression.HasBytes(field));
         return field instanceof Field.Header ? new Expression.And(new Expression.Exists(field), noBytes) : noBytes;
     }
 

@@ -46,10 +46,17 @@ final class JsonFields {
     /**
      * What a field is asked to contain. That is decided on the way, so that a long list is not kept.
      *
-     * @param slot gets {@code TRUE} or {@code FALSE}
+     * @param slot gets {@code TRUE} or {@code FALSE}, and {@code NULL} if the field is null
      */
     private record Sought(int slot, Literal literal) {
-        boolean isIn(Literal field) {
+        Literal answerFor(Literal field) {
+            if (field == Constant.NULL) {
+                return field;
+            }
+            return isIn(field) ? Constant.TRUE : Constant.FALSE;
+        }
+
+        private boolean isIn(Literal field) {
             return field instanceof Expression.Text text
                     && literal instanceof Expression.Text part
                     && text.text().contains(part.text());
@@ -177,7 +184,7 @@ final class JsonFields {
         boolean isList = in.currentToken() == JsonToken.START_ARRAY;
         if (!isList) {
             for (Sought sought : node.sought) {
-                search.put(sought.slot(), sought.isIn(literal(in)) ? Constant.TRUE : Constant.FALSE);
+                search.put(sought.slot(), sought.answerFor(literal(in)));
             }
         }
         if (search.missing == 0) {

@@ -8,8 +8,8 @@ import io.sluice.log.batch.Record;
 import java.util.function.Predicate;
 
 /**
- * A filter that guards records. A test of a key or value that cannot be read is unknown, like NULL in SQL, so no record
- * passes because of {@code !=} or {@code !}. Thread-safe.
+ * A filter that guards records. A test of a field that is missing or cannot be read is unknown, like NULL in SQL, so no
+ * record passes because of {@code !=} or {@code !}. Thread-safe.
  *
  * @param key the encoding in which records have their keys
  * @param value the same for values
@@ -55,7 +55,8 @@ public record StrictFilter(Filter filter, Encoding key, Encoding value) {
         }
         // The test is always made, so that the question notes an undecided side.
         boolean result = question.holds(asked);
-        return readable.test(((Expression.Test) asked).field()) ? result : unknown;
+        var test = (Expression.Test) asked;
+        return readable.test(test.field()) && !question.lacksValueFor(test) ? result : unknown;
     }
 
     private static boolean reads(Expression asked, Side side) {

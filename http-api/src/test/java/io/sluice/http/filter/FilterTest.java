@@ -99,7 +99,21 @@ class FilterTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
-            $.a != 1               ; {"b":1}              ; decoded ; MATCH
+            $.a != 1               ; {"a":2}              ; decoded ; MATCH
+            $.a != 1               ; {"b":1}              ; decoded ; NO_MATCH
+            $.a != 1               ; {"a":null}           ; decoded ; NO_MATCH
+            $.a != null            ; {"b":1}              ; decoded ; NO_MATCH
+            $.a == null            ; {"a":null}           ; decoded ; MATCH
+            !($.a in [1, 2])       ; {"b":1}              ; decoded ; NO_MATCH
+            !($.a glob "x*")       ; {"b":1}              ; decoded ; NO_MATCH
+            !($.a contains "x")    ; {"b":1}              ; decoded ; NO_MATCH
+            !($.a contains "x")    ; {"a":null}           ; decoded ; NO_MATCH
+            !($.a contains "x")    ; {"a":[]}             ; decoded ; MATCH
+            !$.a || $.a != 1       ; {"b":1}              ; decoded ; MATCH
+            headers.h != "x"       ; text                 ; decoded ; NO_MATCH
+            !headers.h             ; text                 ; decoded ; MATCH
+            value != "x"           ;                      ; decoded ; NO_MATCH
+            value == null          ;                      ; decoded ; MATCH
             $.a != 1               ; {"b":1}              ; failed  ; NO_MATCH
             !(value contains "x")  ; y                    ; failed  ; NO_MATCH
             $.a != 1               ; text                 ; decoded ; NO_MATCH
@@ -122,6 +136,18 @@ class FilterTest {
         var strict = new StrictFilter(Filter.parse(filter), Encoding.UTF8, Encoding.SCHEMA);
 
         assertThat(strict.judge(0, record)).isEqualTo(verdict);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {"{\"a\":1}; MATCH", "{}; NO_MATCH"})
+    void aStrictFilterNeedsTheFieldEvenIfItExcludesNothing(String value, StrictFilter.Verdict verdict)
+            throws Exception {
+        var strict =
+                new StrictFilter(Filter.parse("!($.a in :p)", Map.of("p", List.of())), Encoding.UTF8, Encoding.UTF8);
+
+        assertThat(strict.judge(0, record("k", value))).isEqualTo(verdict);
     }
 
     @ParameterizedTest
