@@ -63,13 +63,16 @@ final class Jwks {
         return Optional.ofNullable(keys);
     }
 
-    /** Reloads the keys, unless that was requested recently. The stage never fails. */
-    synchronized CompletionStage<Void> reload() {
-        if (loading.isDone() && clock.millis() >= nextReloadMs) {
+    /** Reloads the keys. The stage never fails, and is false if the last reload is too recent for another. */
+    synchronized CompletionStage<Boolean> reload() {
+        if (loading.isDone()) {
+            if (clock.millis() < nextReloadMs) {
+                return CompletableFuture.completedFuture(false);
+            }
             nextReloadMs = clock.millis() + settings.backoffMaxMs();
             loading = inBackground(this::load);
         }
-        return loading;
+        return loading.thenApply(_ -> true);
     }
 
     /** Logins wait for the result, so it completes in time even if the issuer sends its response very slowly. */

@@ -88,6 +88,7 @@ class SecuritySettingsTest {
                 "sasl.oauthbearer.jwks.endpoint.url=http://127.0.0.1.invalid/keys | must be an https: URL",
                 "sasl.oauthbearer.jwks.endpoint.url=file://host.invalid/keys | must be an https: URL",
                 "sasl.oauthbearer.jwks.endpoint.url=jar:file:/a!/keys | must be an https: URL",
+                "sasl.oauthbearer.jwks.endpoint.url=file:/keys sasl.oauthbearer.expected.issuer=a sluice.authentication.token.claims=client_id | must be NAME=VALUE",
                 "sasl.oauthbearer.jwks.endpoint.url=file:/keys | needs sasl.oauthbearer.expected.issuer",
                 "sasl.oauthbearer.jwks.endpoint.url=file:/keys sasl.oauthbearer.allow.unverified.issuer=true | needs sasl.oauthbearer.expected.audience"
             })

@@ -170,17 +170,66 @@ class TokensIT {
     void unknownKeysCauseOneReloadInEachPause() throws IOException {
         start(Map.of());
         TokenIssuer next = new TokenIssuer();
+        String stale = next.sign(TokenIssuer.claims("alice", node.now.minusSeconds(60), HOUR));
         for (int i = 0; i < 5; i++) {
-            assertThat(check(token(next))).isInstanceOf(Login.Refused.class);
+            assertThat(check(stale)).isInstanceOf(Login.Refused.class);
         }
+        assertThat(check(token(next))).isInstanceOf(Login.Unavailable.class);
         assertThat(requests).hasSize(2);
 
         content = next.jwks();
         node.now = node.now.plusSeconds(10);
 
         assertThat(check(token(next))).isInstanceOf(Login.Accepted.class);
-        assertThat(check(token(issuer))).isInstanceOf(Login.Refused.class);
+        assertThat(check(token(issuer))).isNotInstanceOf(Login.Accepted.class);
         assertThat(requests).hasSize(3);
+    }
+
+    @Test
+    void aNewKeyIsLoadedForATokenThatNamesNone() throws IOException {
+        start(Map.of());
+        assertThat(check(token(issuer))).isInstanceOf(Login.Accepted.class);
+        TokenIssuer next = new TokenIssuer();
+        content = next.jwks();
+        node.now = node.now.plusSeconds(10);
+
+        Login login = check(next.sign(Map.of("alg", "ES256"), TokenIssuer.claims("alice", node.now, HOUR)));
+
+        assertThat(login).isInstanceOf(Login.Accepted.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"web, access, true", "app, access, true", "other, access, false", ", access, false", "web, id, false"})
+    void requiredClaimsAdmitOnlyTheAccessTokensOfSomeApplications(String client, String use, boolean accepted)
+            throws IOException {
+        start(Map.of(
+                "sasl.oauthbearer.expected.audience",
+                "",
+                "sluice.authentication.token.claims",
+                "client_id=web,client_id=app,token_use=access"));
+        Map<String, Object> claims = TokenIssuer.claims("alice", node.now, HOUR);
+        claims.remove("aud");
+        claims.compute("client_id", (_, _) -> client);
+        claims.put("token_use", use);
+
+        assertThat(check(issuer.sign(claims))).isInstanceOf(accepted ? Login.Accepted.class : Login.Refused.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', JWT, true",
+        "'', at+jwt, true",
+        "'', logout+jwt, false",
+        "at+jwt, application/AT+JWT, true",
+        "at+jwt, JWT, false"
+    })
+    void aTokenForAnotherPurposeIsRefused(String types, String type, boolean accepted) throws IOException {
+        start(Map.of("sluice.authentication.token.types", types));
+
+        Login login =
+                check(issuer.sign(Map.of("alg", "ES256", "typ", type), TokenIssuer.claims("alice", node.now, HOUR)));
+
+        assertThat(login).isInstanceOf(accepted ? Login.Accepted.class : Login.Refused.class);
     }
 
     @Test
