@@ -5,9 +5,11 @@ import java.io.Console;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -49,18 +51,19 @@ final class UserCommand {
                     "Create a user or change a password. Asks for the password, or reads the first line of standard input.")
     void set(@Mixin Connection connection, @Mixin Output output, @Parameters(paramLabel = "NAME") String name)
             throws Exception {
+        boolean unchanged;
         try (Admin admin = connection.admin()) {
             String password = password(name);
-            for (ScramMechanism mechanism : MECHANISMS) {
-                alter(
-                        connection,
-                        admin,
-                        new UserScramCredentialUpsertion(
-                                name, new ScramCredentialInfo(mechanism, ITERATIONS), password));
+            unchanged = PasswordCheck.isSet(connection, admin, name, password, MECHANISMS);
+            if (!unchanged) {
+                for (ScramMechanism mechanism : ownLast(connection, MECHANISMS.stream())) {
+                    var info = new ScramCredentialInfo(mechanism, ITERATIONS);
+                    alter(connection, admin, new UserScramCredentialUpsertion(name, info, password));
+                }
             }
         }
         if (!output.printedJson(Map.of("user", name))) {
-            output.say("set the password of " + name);
+            output.say(unchanged ? name + " has this password already" : "set the password of " + name);
         }
     }
 
@@ -70,8 +73,9 @@ final class UserCommand {
         try (Admin admin = connection.admin()) {
             var user = connection.await(
                     admin.describeUserScramCredentials(List.of(name)).description(name));
-            for (ScramCredentialInfo credential : user.credentialInfos()) {
-                alter(connection, admin, new UserScramCredentialDeletion(name, credential.mechanism()));
+            for (ScramMechanism mechanism :
+                    ownLast(connection, user.credentialInfos().stream().map(ScramCredentialInfo::mechanism))) {
+                alter(connection, admin, new UserScramCredentialDeletion(name, mechanism));
             }
         } catch (ResourceNotFoundException e) {
             throw CommandFailure.failed("there is no user " + name, e);
@@ -79,6 +83,15 @@ final class UserCommand {
         if (!output.printedJson(Map.of("deleted", name))) {
             output.say("deleted user " + name);
         }
+    }
+
+    /** Each change ends the user's connections, and a command that changes its own user must log in again for the next. */
+    private static List<ScramMechanism> ownLast(Connection connection, Stream<ScramMechanism> mechanisms) {
+        // PLAIN is checked against the credential for SHA-256.
+        ScramMechanism own = "SCRAM-SHA-512".equals(connection.configured().get("sasl.mechanism"))
+                ? ScramMechanism.SCRAM_SHA_512
+                : ScramMechanism.SCRAM_SHA_256;
+        return mechanisms.sorted(Comparator.comparing(own::equals)).toList();
     }
 
     /** Kafka's protocol allows one change for each user in a request. */

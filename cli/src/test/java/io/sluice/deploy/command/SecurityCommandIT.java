@@ -218,6 +218,34 @@ class SecurityCommandIT {
     }
 
     @Test
+    void theSamePasswordChangesNothing() {
+        admin(PASSWORD + "\n", "security user set same");
+        var before = broker.node().security().image().users().credentials("same");
+
+        String said = admin(PASSWORD + "\n", "security user set same");
+
+        assertThat(said).isEqualTo("same has this password already\n");
+        assertThat(broker.node().security().image().users().credentials("same")).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SCRAM-SHA-256", "SCRAM-SHA-512"})
+    void anAdministratorChangesTheirOwnPassword(String mechanism) throws IOException {
+        Path own = login(mechanism, PASSWORD);
+        Path settings = own.resolve("client.properties");
+        Files.writeString(
+                settings, Files.readString(settings).replace("mechanism=SCRAM-SHA-512", "mechanism=" + mechanism));
+        admin(PASSWORD + "\n", "security user set " + mechanism);
+        admin("", "security acl add " + mechanism + " --operation alter --cluster");
+
+        Cli.Said said = run(own, "another\n", "security user set " + mechanism);
+
+        assertThat(said).isEqualTo(new Cli.Said(0, "set the password of " + mechanism + "\n", ""));
+        assertThat(admin("another\n", "security user set " + mechanism)).contains("already");
+        admin("", "security user delete " + mechanism);
+    }
+
+    @Test
     void aReaderWhoWritesIsToldWhichRightIsMissing() throws IOException {
         Path reader = login("reader", PASSWORD);
         admin(PASSWORD + "\n", "security user set reader");

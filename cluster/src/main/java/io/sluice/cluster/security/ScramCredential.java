@@ -47,7 +47,7 @@ public record ScramCredential(
     }
 
     /** Takes milliseconds. */
-    boolean accepts(Secret password) {
+    public boolean accepts(Secret password) {
         return storedKey.matches(ofPassword(mechanism, iterations, salt, password).storedKey);
     }
 

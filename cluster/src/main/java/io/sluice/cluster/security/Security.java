@@ -184,6 +184,13 @@ public final class Security implements AutoCloseable {
                 && !users().names().contains(identity.principal().name());
     }
 
+    /** Whether a stored user has been deleted or has got another password since the login. This is as cheap. */
+    public boolean isOutdated(Identity identity) {
+        return identity.stored() && identity.credentialId() != 0
+                ? users().identity(identity.principal().name(), secret()).credentialId() != identity.credentialId()
+                : isDeleted(identity);
+    }
+
     /** Whether the user of an HTTP session still exists, has the same password, and has not logged out. */
     public boolean isCurrent(Identity identity) {
         if (identity.sessionId() != Identity.NO_SESSION

@@ -73,12 +73,13 @@ class SecurityTest {
     }
 
     @Test
-    void aChangedPasswordEndsCachedChecksAndCookiesButNotConnections() {
+    void aChangedPasswordEndsCachedChecksAndAllLogins() {
         Identity identity = ((Login.Accepted) overHttp("alice", "pässword")).identity();
         node.setPassword("alice", "new");
         assertThat(overHttp("alice", "pässword")).isInstanceOf(Login.Refused.class);
         assertThat(overHttp("alice", "new")).isInstanceOf(Login.Accepted.class);
         assertThat(security.isCurrent(identity)).isFalse();
+        assertThat(security.isOutdated(identity)).isTrue();
         assertThat(security.isDeleted(identity)).isFalse();
     }
 

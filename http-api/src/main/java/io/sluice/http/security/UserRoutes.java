@@ -91,13 +91,22 @@ public record UserRoutes(HttpServices http) implements Routes {
         }
         return CompletableFuture.supplyAsync(
                         () -> Stream.of(ScramMechanism.values())
-                                .map(mechanism -> UserChange.set(
-                                        user,
-                                        ScramCredential.ofPassword(
-                                                mechanism, ScramCredential.ITERATIONS_MIN, Secret.of(password))))
+                                .map(mechanism ->
+                                        UserChange.set(user, credential(user, mechanism, Secret.of(password))))
                                 .toList(),
                         exchange.caller().timed(http.blocking()))
                 .thenCompose(changes -> alter(exchange, changes, "set the password of user " + user));
+    }
+
+    /** A new salt would end the user's logins and grants, so the same password keeps its credential. */
+    private ScramCredential credential(String user, ScramMechanism mechanism, Secret password) {
+        return http.node()
+                .security()
+                .image()
+                .users()
+                .credential(user, mechanism)
+                .filter(stored -> stored.accepts(password))
+                .orElseGet(() -> ScramCredential.ofPassword(mechanism, ScramCredential.ITERATIONS_MIN, password));
     }
 
     private CompletionStage<HttpResponse> delete(Exchange exchange) {

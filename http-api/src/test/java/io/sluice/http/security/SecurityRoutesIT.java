@@ -72,6 +72,24 @@ class SecurityRoutesIT {
     }
 
     @Test
+    void theSamePasswordKeepsTheSessions() {
+        change("PUT /v1/users/sam {'password': 'same'}");
+        String cookie = node.retry(node.request("POST /v1/session {'user': 'sam', 'password': 'same'}")
+                        .header("Sec-Fetch-Site", "same-origin"))
+                .headers()
+                .firstValue("Set-Cookie")
+                .orElseThrow()
+                .split(";", 2)[0];
+
+        change("PUT /v1/users/sam {'password': 'same'}");
+
+        assertThat(node.retry(node.request("GET /v1/session").header("Cookie", cookie))
+                        .statusCode())
+                .isEqualTo(200);
+        change("DELETE /v1/users/sam");
+    }
+
+    @Test
     void theOnlyAdministratorCannotDeleteTheirOwnUser() {
         change("PUT /v1/users/olga {'password': 'only'}");
         change("POST /v1/acls {'acls': [{'principal': 'User:olga', 'operation': 'ALTER', 'resourceType': 'CLUSTER'}]}");

@@ -137,7 +137,7 @@ public final class SaslSession implements ConnectionStates.State {
         if (identity.expiresAtMs() != Identity.NEVER && clock.millis() >= identity.expiresAtMs()) {
             return "the session has expired";
         }
-        return security.isDeleted(identity) ? "the user has been deleted" : null;
+        return security.isOutdated(identity) ? "the user has been deleted or has a new password" : null;
     }
 
     /** Whether the next frame is a token without a request header. */

@@ -392,11 +392,22 @@ class SaslIT {
     }
 
     @Test
-    void aSessionSurvivesANewPasswordButNotTheDeletionOfItsUser() throws Exception {
+    void aNewPasswordEndsASession() throws Exception {
+        setPassword("dora", "first");
+        RawClient client = connect("SASL");
+        logIn(client, "PLAIN", "\0dora\0first");
+        assertServed(client);
+
+        setPassword("dora", "second");
+
+        assertNotServed(client);
+    }
+
+    @Test
+    void theDeletionOfItsUserEndsASession() throws Exception {
         setPassword("carol", "first");
         RawClient client = connect("SASL");
         logIn(client, "PLAIN", "\0carol\0first");
-        setPassword("carol", "second");
         assertServed(client);
 
         broker.admin

@@ -393,8 +393,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements TimedHand
         Security security = node.node.security();
         if (terms.keepAliveSeconds() > 0 && nowMs - lastPacketMs > terms.keepAliveSeconds() * 1_500L) {
             fail(new Reason(Reason.KEEP_ALIVE_TIMEOUT, "No packet has come within the keep-alive time."));
-        } else if (security.isDeleted(identity)) {
-            fail(new Reason(Reason.NOT_AUTHORIZED, "The user has been deleted."));
+        } else if (security.isOutdated(identity)) {
+            fail(new Reason(Reason.NOT_AUTHORIZED, "The user has been deleted or has a new password."));
         } else if (security.isExpired(identity)) {
             fail(new Reason(Reason.MAXIMUM_CONNECT_TIME, "The token has expired. Connect with a new one."));
         } else if (output.hasStalled()) {

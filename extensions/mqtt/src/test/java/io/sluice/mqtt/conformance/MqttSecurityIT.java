@@ -120,7 +120,7 @@ class MqttSecurityIT {
         broker = ConformanceBroker.start(folder.resolve("data"), settings);
         admin = broker.admin();
         var scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096);
-        admin.alterUserScramCredentials(Stream.of("office", "ann", "bob", "leaver", "talker", "listener")
+        admin.alterUserScramCredentials(Stream.of("office", "ann", "bob", "leaver", "changer", "talker", "listener")
                         .<UserScramCredentialAlteration>map(
                                 user -> new UserScramCredentialUpsertion(user, scram, PASSWORD))
                         .toList())
@@ -287,6 +287,18 @@ class MqttSecurityIT {
         assertThat(leaver.untilClosed()).map(Packet::reason).containsExactly(NOT_AUTHORIZED);
         assertThat(refusal(as("leaver", ""))).isEqualTo(BAD_LOGIN);
         ann.ping();
+    }
+
+    @Test
+    void aNewPasswordDisconnectsItsUser() throws Exception {
+        RawMqtt changer = connect("changer");
+        var scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096);
+
+        admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion("changer", scram, "another")))
+                .all()
+                .get();
+
+        assertThat(changer.untilClosed()).map(Packet::reason).containsExactly(NOT_AUTHORIZED);
     }
 
     @Test
