@@ -67,7 +67,7 @@ final class UserCommand {
         }
     }
 
-    @Command(description = "Delete a user and end its sessions. Its ACLs remain.")
+    @Command(description = "Delete a user with the ACLs that allow it something, and end its sessions.")
     void delete(@Mixin Connection connection, @Mixin Output output, @Parameters(paramLabel = "NAME") String name)
             throws Exception {
         try (Admin admin = connection.admin()) {

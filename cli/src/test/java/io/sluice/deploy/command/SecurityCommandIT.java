@@ -2,18 +2,25 @@
 package io.sluice.deploy.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.Counter;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.deploy.broker.Broker;
+import io.sluice.testing.Patience;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -212,9 +219,34 @@ class SecurityCommandIT {
                 .hasLineCount(1);
 
         admin("", "security user delete alice");
+        assertThat(admin("", "security acl list alice")).isEqualTo("no ACLs\n");
         assertThat(run(alice, "", "topics list").err())
                 .contains("Authentication failed")
                 .hasLineCount(1);
+    }
+
+    @Test
+    void aWaitingConsumerLearnsThatItsUserWasDeleted() throws IOException {
+        Path waiter = login("waiter", PASSWORD);
+        admin(PASSWORD + "\n", "security user set waiter");
+        admin("first\n", "produce waited");
+        admin("", "security acl add waiter --operation read --topic waited");
+        Map<String, Object> settings = new HashMap<>(PropertiesFile.read("", waiter.resolve("client.properties")));
+        settings.putAll(Map.of(
+                "bootstrap.servers", broker.bootstrap(), "auto.offset.reset", "earliest", "fetch.max.wait.ms", 20_000));
+        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            consumer.assign(consumer.partitionsFor("waited").stream()
+                    .map(one -> new TopicPartition("waited", one.partition()))
+                    .toList());
+            Awaitility.await()
+                    .pollInSameThread()
+                    .until(() -> !consumer.poll(Duration.ofMillis(100)).isEmpty());
+
+            admin("", "security user delete waiter");
+            admin("second\n", "produce waited");
+
+            assertThatThrownBy(() -> consumer.poll(Patience.WITHIN)).isInstanceOf(SaslAuthenticationException.class);
+        }
     }
 
     @Test

@@ -119,6 +119,11 @@ public final class CatalogConfigRules implements ConfigRules {
     }
 
     @Override
+    public boolean allowsEveryoneIfNoAcl() {
+        return settings.security().allowsEveryoneIfNoAcl();
+    }
+
+    @Override
     public int defaultPartitions() {
         return settings.defaultPartitions();
     }

@@ -79,7 +79,13 @@ public final class ControllerCore {
         } else if (request instanceof ControllerRequest.AlterConfigs alter) {
             return withinLimits(image, alter, configs.decide(image, alter));
         } else if (request instanceof ControllerRequest.SecurityRequest<?> security) {
-            return withinLimits(image, security, SecurityChanges.decide(image, security));
+            return withinLimits(
+                    image,
+                    security,
+                    DeletedUsers.withoutRights(
+                            SecurityChanges.decide(image, security),
+                            image.security().acls(),
+                            rules.allowsEveryoneIfNoAcl()));
         } else if (request instanceof ControllerRequest.AllocateProducerIds allocate) {
             return allocate(image, allocate.count());
         } else if (request instanceof ControllerRequest.RegisterBroker register) {

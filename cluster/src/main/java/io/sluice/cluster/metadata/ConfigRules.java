@@ -39,6 +39,11 @@ public interface ConfigRules {
         return false;
     }
 
+    /** {@code allow.everyone.if.no.acl.found}. */
+    default boolean allowsEveryoneIfNoAcl() {
+        return false;
+    }
+
     /** {@code num.partitions}. */
     int defaultPartitions();
 

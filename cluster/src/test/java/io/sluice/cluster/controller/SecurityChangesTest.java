@@ -23,6 +23,7 @@ import io.sluice.cluster.security.ScramMechanism;
 import io.sluice.cluster.security.Users;
 import io.sluice.cluster.security.acl.Acl;
 import io.sluice.cluster.security.acl.AclFilter;
+import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
 import io.sluice.log.ErrorCode;
 import java.util.List;
@@ -158,6 +159,38 @@ class SecurityChangesTest {
         run(new ControllerRequest.AlterUsers(List.of(UserChange.set("ann", SHA_512))));
         startController();
         assertThat(image.security().users().names()).containsExactly("ann");
+    }
+
+    @Test
+    void aDeletedUserLosesItsRightsButNotItsDenials() {
+        startController();
+        Acl denial = Acl.deny(Principal.user("ann"), Operation.WRITE, Resource.topic("t"));
+        Acl ofAll = Acl.allow(Acl.EVERYONE, Operation.READ, Resource.topic("t"));
+        run(new ControllerRequest.CreateAcls(
+                List.of(denial, ofAll, Acl.allow(Principal.user("ann"), Operation.READ, Resource.topic("t")))));
+        run(new ControllerRequest.AlterUsers(
+                List.of(UserChange.set("ann", SHA_256), UserChange.set("ann", SHA_512), UserChange.set("*", SHA_256))));
+        run(new ControllerRequest.AlterUsers(List.of(UserChange.delete("ann", ScramMechanism.SHA_512))));
+        assertThat(image.security().acls().all()).hasSize(3);
+
+        run(new ControllerRequest.AlterUsers(List.of(
+                UserChange.delete("ann", ScramMechanism.SHA_256), UserChange.delete("*", ScramMechanism.SHA_256))));
+
+        assertThat(image.security().acls().all()).containsExactlyInAnyOrder(denial, ofAll);
+    }
+
+    @Test
+    void aDeletedUserLeavesNoResourceOpenToAll() {
+        startController();
+        Principal admin = Principal.user("admin");
+        run(new ControllerRequest.CreateAcls(List.of(Acl.allow(admin, Operation.READ, Resource.topic("t")))));
+        var deletion = new ControllerRequest.AlterUsers(List.of(UserChange.delete("admin", ScramMechanism.SHA_256)));
+
+        Decision<?> decision = DeletedUsers.withoutRights(
+                SecurityChanges.decide(image, deletion), image.security().acls(), true);
+
+        assertThat(image.with(decision.records(), 2).security().acls().all())
+                .containsExactly(Acl.deny(admin, Operation.READ, Resource.topic("t")));
     }
 
     @Test

@@ -104,9 +104,6 @@ public record AclRoutes(HttpServices http) implements Routes {
         }
         List<Acl> acls =
                 given.valueStream().map(one -> AclJson.of(one).newAcl()).toList();
-        if (acls.stream().anyMatch(Acl::hasHostName)) {
-            throw JsonBody.bad("The host must be *, an IP address or a CIDR block. Host names are not resolved.");
-        }
         requireAuthorizer();
         return http.node()
                 .controller()

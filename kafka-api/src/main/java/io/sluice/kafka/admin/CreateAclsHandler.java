@@ -5,15 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.Controller.Outcome;
-import io.sluice.cluster.security.Principal;
-import io.sluice.cluster.security.UserText;
 import io.sluice.cluster.security.acl.Acl;
-import io.sluice.cluster.security.acl.Coded;
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.PatternType;
-import io.sluice.cluster.security.acl.Permission;
-import io.sluice.cluster.security.acl.ResourcePattern;
-import io.sluice.cluster.security.acl.ResourceType;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.RequestContext;
@@ -26,13 +18,9 @@ import org.apache.kafka.common.message.CreateAclsRequestData;
 import org.apache.kafka.common.message.CreateAclsRequestData.AclCreation;
 import org.apache.kafka.common.message.CreateAclsResponseData;
 import org.apache.kafka.common.message.CreateAclsResponseData.AclCreationResult;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Creates the valid ACLs of a request in one step. They apply on this node before it answers. */
 final class CreateAclsHandler implements ApiHandler<CreateAclsRequestData, CreateAclsResponseData> {
-    private static final Logger LOG = LoggerFactory.getLogger(CreateAclsHandler.class);
-
     private final Node node;
 
     CreateAclsHandler(HandlerServices services) {
@@ -66,39 +54,20 @@ final class CreateAclsHandler implements ApiHandler<CreateAclsRequestData, Creat
         }
         return node.controller().createAcls(acls).thenApply(outcome -> {
             acls.forEach(acl -> ChangeAudit.write(context, outcome.error(), acl.toString()));
-            if (outcome.error() == ErrorCode.NONE) {
-                warnOfHostNames(acls);
-            }
             resultOfValid.setErrorCode(outcome.error().code()).setErrorMessage(outcome.message());
             return response;
         });
     }
 
-    private static void warnOfHostNames(List<Acl> acls) {
-        List<Acl> named = acls.stream().filter(Acl::hasHostName).toList();
-        if (!named.isEmpty()) {
-            LOG.warn(
-                    "stored ACLs that allow nothing, because host names are not resolved; use an IP address or a CIDR"
-                            + " block: count={} first={}",
-                    named.size(),
-                    UserText.quoted(named.get(0).host()));
-        }
-    }
-
     private static Acl acl(AclCreation creation) {
-        var pattern = new ResourcePattern(
-                Coded.of(ResourceType.class, creation.resourceType()),
+        return Acl.checked(
+                creation.resourceType(),
                 creation.resourceName(),
-                Coded.of(PatternType.class, creation.resourcePatternType()));
-        Principal principal = Principal.parse(creation.principal())
-                .orElseThrow(() -> new IllegalArgumentException("The principal needs a type, as in User:alice."));
-        return new Acl(
-                        pattern,
-                        principal,
-                        creation.host(),
-                        Coded.of(Operation.class, creation.operation()),
-                        Coded.of(Permission.class, creation.permissionType()))
-                .checked();
+                creation.resourcePatternType(),
+                creation.principal(),
+                creation.host(),
+                creation.operation(),
+                creation.permissionType());
     }
 
     private static AclCreationResult result(Outcome outcome) {

@@ -60,7 +60,10 @@ final class PartitionReader {
     /** What keeps the partition from being read; null if nothing does. */
     PartitionRead obstacle(FetchPartition partition, MetadataImage image, PartitionHandle handle, LogView view) {
         if (partition.isDenied(access, image)) {
-            return PartitionRead.failed(partition, ErrorCode.TOPIC_AUTHORIZATION_FAILED, null);
+            // A deleted user has lost its rights too. It retries, and then learns the cause when it cannot log in.
+            boolean deleted = node.security().isDeleted(access.session().identity());
+            return PartitionRead.failed(
+                    partition, deleted ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.TOPIC_AUTHORIZATION_FAILED, null);
         }
         TopicInfo topic = partition.topic(image);
         if (topic == null) {

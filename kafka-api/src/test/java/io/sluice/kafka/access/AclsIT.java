@@ -4,7 +4,6 @@ package io.sluice.kafka.access;
 import static io.sluice.cluster.security.acl.Operation.READ;
 import static io.sluice.cluster.security.acl.Operation.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
@@ -14,12 +13,12 @@ import ch.qos.logback.core.read.ListAppender;
 import io.sluice.cluster.security.acl.AclFilter;
 import io.sluice.cluster.security.acl.Coded;
 import io.sluice.cluster.security.acl.Operation;
+import io.sluice.cluster.security.acl.PatternType;
 import io.sluice.cluster.security.acl.Permission;
 import io.sluice.cluster.security.acl.ResourceType;
 import io.sluice.kafka.testing.Cluster;
 import io.sluice.kafka.testing.RawClient;
 import io.sluice.log.ErrorCode;
-import io.sluice.testing.LogLines;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -170,18 +169,18 @@ class AclsIT {
     }
 
     @Test
-    void anAllowWithAHostNameIsStoredWithAWarningAndAllowsNothing() {
-        try (LogLines log = new LogLines("io.sluice.kafka.admin.CreateAclsHandler")) {
-            List<AclCreationResult> results = create(first, reading().setHost("localhost"));
+    void aclsThatCanMatchNothingAreRefused() {
+        List<AclCreationResult> results = create(
+                first,
+                reading().setHost("localhost"),
+                reading().setPrincipal("Group:customers"),
+                reading().setPrincipal("user:alice"),
+                reading().setPrincipal("User:"),
+                reading().setResourceName("pay*"),
+                reading().setResourceName("*").setResourcePatternType(PatternType.PREFIXED.code()));
 
-            assertThat(results.get(0).errorCode()).isZero();
-            assertThat(log.containing("host names are not resolved")).hasSize(1);
-        }
-        assertThat(aliceSeesTheTopic(first)).isFalse();
-        await().untilAsserted(() -> assertThat(describe(ClusterCases.describeAcls()))
-                .flatExtracting(DescribeAclsResource::acls)
-                .extracting("principal", "host")
-                .containsExactly(tuple(reading().principal(), "localhost")));
+        assertThat(results).extracting(result -> (int) result.errorCode()).containsOnly(42);
+        assertThat(describe(ClusterCases.describeAcls())).isEmpty();
     }
 
     @Test

@@ -44,6 +44,10 @@ record AccessCopy(Acls acls, List<ClientQuotaAlteration> quotas) {
 
     void confirm(Confirmation confirmation, Output output) throws IOException {
         List<AclBinding> now = acls.whileCopying();
+        if (!acls.leftOut().isEmpty()) {
+            show(acls.leftOut(), output);
+            output.say("the ACLs above can match nothing here, and are not copied");
+        }
         if (now.isEmpty() && quotas.isEmpty()) {
             return;
         }

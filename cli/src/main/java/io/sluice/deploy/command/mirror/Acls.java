@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.command.mirror;
 
+import io.sluice.cluster.security.acl.Acl;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -25,7 +26,33 @@ record Acls(Collection<AclBinding> source, Set<AclBinding> present) {
     static final Acls NONE = new Acls(List.of(), Set.of());
 
     List<AclBinding> missing() {
-        return source.stream().filter(acl -> !present.contains(acl)).toList();
+        return source.stream()
+                .filter(acl -> !present.contains(acl) && canMatch(acl))
+                .toList();
+    }
+
+    /** Kafka stores ACLs that can match nothing, and this cluster refuses them. */
+    List<AclBinding> leftOut() {
+        return source.stream()
+                .filter(acl -> !present.contains(acl) && !canMatch(acl))
+                .toList();
+    }
+
+    private static boolean canMatch(AclBinding acl) {
+        AccessControlEntry entry = acl.entry();
+        try {
+            Acl.checked(
+                    acl.pattern().resourceType().code(),
+                    acl.pattern().name(),
+                    acl.pattern().patternType().code(),
+                    entry.principal(),
+                    entry.host(),
+                    entry.operation().code(),
+                    entry.permissionType().code());
+            return true;
+        } catch (IllegalArgumentException refused) {
+            return false;
+        }
     }
 
     List<AclBinding> whileCopying() {
@@ -42,6 +69,7 @@ record Acls(Collection<AclBinding> source, Set<AclBinding> present) {
     /** Those whom an ACL allows something, and who have no password here. */
     SortedSet<String> missingUsers(Set<String> users) {
         return source.stream()
+                .filter(Acls::canMatch)
                 .map(AclBinding::entry)
                 .filter(entry -> entry.permissionType() == AclPermissionType.ALLOW)
                 .map(AccessControlEntry::principal)

@@ -46,6 +46,16 @@ class AclsTest {
     }
 
     @Test
+    void anAclThatCanMatchNothingIsLeftOut() {
+        AclBinding useless = acl("bob", "ALLOW READ TOPIC LITERAL pay*");
+
+        Acls acls = new Acls(List.of(READ, useless), Set.of());
+
+        assertThat(acls.missing()).containsExactly(READ);
+        assertThat(acls.leftOut()).containsExactly(useless);
+    }
+
+    @Test
     void onlyQuotasThatDifferAreSet() {
         var ann = new ClientQuotaEntity(Map.of("user", "ann"));
 

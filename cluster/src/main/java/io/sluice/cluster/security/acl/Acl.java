@@ -15,18 +15,20 @@ import io.sluice.cluster.security.Principal;
  * <p>Below metadata level 15, an ACL with a host name was stored with the host {@code *} and the principal type
  * {@code type:host}. No real type contains a colon.
  *
- * @param host {@code *}, an address or a CIDR block, as the administrator wrote it; in an ALLOW also a host name
+ * @param host {@code *}, an address or a CIDR block, as the administrator wrote it; in an ALLOW of an earlier release also a host name
  */
 public record Acl(
         ResourcePattern pattern, Principal principal, String host, Operation operation, Permission permission) {
     public static final String WILDCARD = "*";
     public static final Principal EVERYONE = Principal.user(WILDCARD);
 
+    private static final String INVALID_HOST =
+            "The host must be *, an IP address or a CIDR block. Host names are not resolved.";
+
     /** Throws {@link IllegalArgumentException}, with a message for the client, if the host is invalid. */
     public Acl {
         if (isName(host) && (permission == Permission.DENY || host.isEmpty() || host.contains("/"))) {
-            throw new IllegalArgumentException(
-                    "The host must be *, an IP address or a CIDR block. Host names are not resolved.");
+            throw new IllegalArgumentException(INVALID_HOST);
         }
     }
 
@@ -34,17 +36,37 @@ public record Acl(
         return !host.equals(WILDCARD) && AddressBlock.parse(host).isEmpty();
     }
 
-    /** For a new ACL. It throws {@link IllegalArgumentException} if it names MQTT topics that cannot exist. */
+    /** For a new ACL. It throws {@link IllegalArgumentException} if the ACL can match nothing. */
     public Acl checked() {
-        if (Resource.isMqttTopic(pattern.type(), pattern.name())) {
+        if (isName(host)) {
+            throw new IllegalArgumentException(INVALID_HOST);
+        } else if (principal.name().isEmpty() || !principal.equals(Principal.user(principal.name()))) {
+            throw new IllegalArgumentException(
+                    "The principal must be User:NAME or User:*, with a capital U. There are no groups of users.");
+        } else if (Resource.isMqttTopic(pattern.type(), pattern.name())) {
             MqttPattern.check(pattern);
+        } else if (pattern.type() == ResourceType.TOPIC
+                && !pattern.isWildcard()
+                && pattern.name().contains(WILDCARD)) {
+            throw new IllegalArgumentException(
+                    "No topic has a * in its name. Use a prefixed pattern without the *, or the literal name * for all topics.");
         }
         return this;
     }
 
-    /** Such an ACL applies to no client. It is accepted because Kafka stores it, and its ACLs get copied. */
-    public boolean hasHostName() {
-        return isName(host);
+    /** A new ACL from the codes of Kafka's protocol. It throws as {@link #checked()} does, and for an invalid part. */
+    public static Acl checked(
+            byte type, String name, byte patternType, String principal, String host, byte operation, byte permission) {
+        return new Acl(
+                        new ResourcePattern(
+                                Coded.of(ResourceType.class, type), name, Coded.of(PatternType.class, patternType)),
+                        Principal.parse(principal)
+                                .orElseThrow(() ->
+                                        new IllegalArgumentException("The principal needs a type, as in User:alice.")),
+                        host,
+                        Coded.of(Operation.class, operation),
+                        Coded.of(Permission.class, permission))
+                .checked();
     }
 
     /** For one resource, from every host. */

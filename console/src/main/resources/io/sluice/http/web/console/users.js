@@ -51,7 +51,7 @@ function setPassword(user) {
 }
 
 /** @param {User} entry */
-const remove = ({ user }) => confirmed(`Delete ${user}`, user, 'Delete user', [h('p', null, 'Its sessions end, and its connectors and queries stop working. Its ACLs and quotas remain.')], async () => {
+const remove = ({ user }) => confirmed(`Delete ${user}`, user, 'Delete user', [h('p', null, 'Its sessions end, and its connectors and queries stop working. Its rights are removed; denials and quotas remain.')], async () => {
   await call('DELETE', pathOf(user));
   samples.look();
 });
