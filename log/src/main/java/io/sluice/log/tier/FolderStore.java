@@ -17,6 +17,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
@@ -25,6 +27,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 
@@ -52,6 +55,8 @@ public final class FolderStore implements ObjectStore {
     private final LogFiles files;
     private final Path root;
     private final Path work;
+    private final FileAttribute<?>[] fileMode;
+    private final FileAttribute<?>[] folderMode;
     private volatile boolean used;
     private volatile boolean closed;
     private volatile long sweptMs;
@@ -60,15 +65,34 @@ public final class FolderStore implements ObjectStore {
     /** Where a full page of a listing has stopped. Only its own thread continues it, so a listing that began later misses nothing. */
     private record Listing(Thread owner, String prefix, String after, PriorityQueue<String> next) {}
 
-    /** Touches no file yet. */
+    /** Only the owner may read what it writes, because no ACL protects the records here. Touches no file yet. */
     public FolderStore(Path root) {
         this(root, new NioLogFiles());
     }
 
+    /** A store whose files are meant for other programs. The umask decides who may read them. */
+    public static FolderStore shared(Path root) {
+        return new FolderStore(root, new NioLogFiles(), false);
+    }
+
     FolderStore(Path root, LogFiles files) {
+        this(root, files, root.getFileSystem().supportedFileAttributeViews().contains("posix"));
+    }
+
+    private FolderStore(Path root, LogFiles files, boolean ownerOnly) {
+        this.fileMode = mode(ownerOnly, "rw-------");
+        this.folderMode = mode(ownerOnly, "rwx------");
         this.files = files;
         this.root = root.toAbsolutePath().normalize();
         this.work = this.root.resolve(".work");
+    }
+
+    private static FileAttribute<?>[] mode(boolean applies, String permissions) {
+        return applies
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
+                }
+                : new FileAttribute<?>[0];
     }
 
     @Override
@@ -129,7 +153,7 @@ public final class FolderStore implements ObjectStore {
 
     private void prepare() throws IOException {
         if (!used) {
-            Files.createDirectories(work);
+            Files.createDirectories(work, folderMode);
             if (root.getParent() != null && Files.isReadable(root.getParent())) {
                 files.forceDirectory(root.getParent());
             }
@@ -153,7 +177,7 @@ public final class FolderStore implements ObjectStore {
     }
 
     private void fillDraft(FileChannel in, long position, long bytes, ByteBuffer tail, Path draft) throws IOException {
-        try (FileChannel out = FileChannel.open(draft, CREATE_NEW, WRITE)) {
+        try (FileChannel out = FileChannel.open(draft, Set.of(CREATE_NEW, WRITE), fileMode)) {
             for (long done = 0; done < bytes; ) {
                 long copied = copySlice(in, position + done, bytes - done, out);
                 if (copied <= 0) {
@@ -203,7 +227,7 @@ public final class FolderStore implements ObjectStore {
         if (!folder.equals(root)) {
             makeFolder(folder.getParent());
             try {
-                Files.createDirectory(folder);
+                Files.createDirectory(folder, folderMode);
             } catch (FileAlreadyExistsException | NoSuchFileException raced) {
                 // The next rename tells.
             }

@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -32,6 +33,27 @@ class FolderStoreTest extends StoreContract {
     @Override
     protected ObjectStore open() {
         return new FolderStore(root());
+    }
+
+    @Test
+    void onlyTheOwnerCanReadObjects() throws IOException {
+        put("a/key", "text");
+
+        assertThat(mode(root().resolve("a/key"))).isEqualTo("rw-------");
+        assertThat(List.of(mode(root()), mode(root().resolve("a")), mode(root().resolve(".work"))))
+                .containsOnly("rwx------");
+    }
+
+    @Test
+    void aSharedStoreFollowsTheUmask() throws IOException {
+        FolderStore.shared(root()).put("a/key", ObjectStore.Content.of(ByteBuffer.allocate(1)));
+
+        assertThat(mode(root().resolve("a/key"))).isEqualTo(mode(Files.createFile(share.resolve("file"))));
+        assertThat(mode(root().resolve("a"))).isEqualTo(mode(Files.createDirectory(share.resolve("folder"))));
+    }
+
+    private static String mode(Path path) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
     }
 
     @Test

@@ -90,7 +90,8 @@ final class FilesSettings extends AbstractConfig {
         String url = getString(URL);
         Matcher bucket = BUCKET.matcher(url);
         if (url.matches("file:///[^?#]+")) {
-            return new FolderStore(Path.of(URI.create(url.replace(" ", "%20")).getPath()));
+            return FolderStore.shared(
+                    Path.of(URI.create(url.replace(" ", "%20")).getPath()));
         } else if (!bucket.matches()) {
             throw new IllegalArgumentException("must be " + FORMS + ". A bucket's name has 3 to 63 lower-case letters,"
                     + " digits, dots or hyphens, and a prefix has letters, digits and / . - _ =."
