@@ -148,9 +148,26 @@ class BackupJobsIT {
     }
 
     @Test
-    void aFailedBackupLeavesNothingBehind() throws Exception {
+    void aBackupOutlastsAShortOutage() throws Exception {
         // Given
         start(1, id -> Map.of());
+        fill("orders", 3, 1);
+        failing = ".index";
+        var started = service().create("patient");
+        await().until(() -> cluster.member(1).metric("sluice.backup.retries") > 0);
+
+        // When
+        failing = "nothing";
+
+        // Then
+        assertThat(succeed(started).uploadedBytes() / RECORD_BYTES).isEqualTo(3);
+        succeed(service().verify("patient"));
+    }
+
+    @Test
+    void aFailedBackupLeavesNothingBehind() throws Exception {
+        // Given
+        start(1, id -> Map.of("sluice.backup.retry.timeout.ms", "200"));
         fill("orders", 3, 1);
         failing = ".index";
 

@@ -45,7 +45,7 @@ public final class Tier implements AutoCloseable {
     private final RateLimit downloadRate;
     private final DownloadCache<Object> indexes;
     private final ChunkCache chunks;
-    private final AtomicInteger stoppedPartitions = new AtomicInteger();
+    private final AtomicInteger stoppedPartitions;
 
     public Tier(ObjectStore store, LogContext logs, Settings settings, Threads threads) {
         this.store = store;
@@ -56,6 +56,24 @@ public final class Tier implements AutoCloseable {
         this.downloadRate = new RateLimit(settings.downloadBytesPerSecond());
         this.indexes = new DownloadCache<>(INDEXES_HEAP_BYTES, threads, logs.clock(), index -> {});
         this.chunks = new ChunkCache(store, logs, settings, threads, downloadRate);
+        this.stoppedPartitions = new AtomicInteger();
+    }
+
+    private Tier(Tier shared, ObjectStore store) {
+        this.store = store;
+        this.logs = shared.logs;
+        this.settings = shared.settings;
+        this.threads = shared.threads;
+        this.uploadRate = shared.uploadRate;
+        this.downloadRate = shared.downloadRate;
+        this.indexes = shared.indexes;
+        this.chunks = shared.chunks;
+        this.stoppedPartitions = shared.stoppedPartitions;
+    }
+
+    /** The same limits and caches, with another way to reach the same store. Do not close the result. */
+    public Tier through(ObjectStore sameStore) {
+        return new Tier(this, sameStore);
     }
 
     public ObjectStore store() {

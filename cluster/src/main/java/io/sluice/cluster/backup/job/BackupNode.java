@@ -11,6 +11,7 @@ import io.sluice.cluster.relay.RelayedService;
 import io.sluice.cluster.relay.RequestRelay;
 import io.sluice.cluster.service.ServiceContext;
 import io.sluice.log.backup.BackupKey;
+import io.sluice.log.backup.RetryingStore;
 import io.sluice.log.tier.ObjectStore;
 import io.sluice.log.tier.Tier;
 import java.nio.ByteBuffer;
@@ -18,6 +19,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * What the jobs use on their node.
@@ -26,7 +28,12 @@ import java.util.concurrent.atomic.AtomicReference;
  * @param transfers has threads of its own, so that the uploads of tiered topics never wait for a backup
  */
 record BackupNode(
-        Node node, ServiceContext context, AtomicReference<BackupKey> knownKey, Cuts cuts, Executor transfers) {
+        Node node,
+        ServiceContext context,
+        AtomicReference<BackupKey> knownKey,
+        Cuts cuts,
+        Executor transfers,
+        LongAdder retries) {
     static final int TRANSFER_THREADS = 3;
 
     /** Rounded down from a frame of Akka remoting. */
@@ -46,6 +53,11 @@ record BackupNode(
 
     ObjectStore store() {
         return tier().store();
+    }
+
+    /** For the requests of a backup that has begun, which a failure would discard. */
+    ObjectStore retryingStore(RetryingStore.Check mayRun) {
+        return new RetryingStore(store(), node.settings().longValue(RetryingStore.SETTING), mayRun, retries);
     }
 
     /** The first request binds the cluster to its store, which a mere look must not do. */

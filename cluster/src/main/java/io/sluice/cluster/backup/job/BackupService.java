@@ -31,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,7 +70,8 @@ public final class BackupService implements Service.Instance {
                 context,
                 new AtomicReference<>(),
                 cuts,
-                pool("sluice-backup-transfer", BackupNode.TRANSFER_THREADS));
+                pool("sluice-backup-transfer", BackupNode.TRANSFER_THREADS),
+                new LongAdder());
         this.schedule = new Schedule(
                 settings.longValue("sluice.backup.interval.ms"), settings.longValue("sluice.backup.retention.ms"));
         this.uploads = new LocalUploads(here);
@@ -107,6 +109,7 @@ public final class BackupService implements Service.Instance {
                 "1 if no backup was completed for two intervals",
                 () -> schedule.isOverdue(here.nowMs()) ? 1 : 0);
         meters.counter("backup.failures", "backup jobs that have failed or found damage", jobs.failures);
+        meters.counter("backup.retries", "requests to the store that a backup has repeated", here.retries());
         meters.counter("backup.uploaded.bytes", "bytes that this node has added to backups", uploads.uploadedBytes);
         meters.gauge(
                 "backup.pause.seconds",

@@ -131,7 +131,7 @@ final class Creation {
             ByteBuffer metadata =
                     SavedMetadata.encode(cut.image(), here.context().rules(), encrypted);
             new BackupManifest(backup, Restores.count(cut.image()), partitions, metadata)
-                    .write(here.store(), here.key());
+                    .write(here.retryingStore(job::checkMayRun), here.key());
             return backup;
         } catch (InterruptedException interrupt) {
             Thread.currentThread().interrupt();

@@ -146,7 +146,7 @@ final class LocalUploads {
         private PartitionBackup upload(TopicPartition partition, PartitionBackup previous) throws IOException {
             BackupKey key = partition.topic().startsWith(ENCRYPTED_TOPICS) ? here.key() : null;
             BackupUpload upload = new BackupUpload(
-                    here.tier(),
+                    here.tier().through(here.retryingStore(this::checkMayRun)),
                     serial,
                     partition.topicId(),
                     partition.partition(),
