@@ -158,6 +158,11 @@ public interface Node extends ClusterView {
     /** Moves a partition's leadership to its preferred broker; {@code NONE} when that one leads. */
     CompletionStage<ErrorCode> electPreferred(UUID topicId, int partition, int timeoutMs);
 
+    /** Rises with each restore, so that what the lost cluster has issued can be told apart. */
+    default int restores() {
+        return 0;
+    }
+
     /** The voters as this node knows them, the preferred controller first. Empty while a new node waits to join. */
     default List<Integer> voters() {
         return List.of(id());

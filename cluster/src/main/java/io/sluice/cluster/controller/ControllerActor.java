@@ -171,6 +171,19 @@ public final class ControllerActor extends AbstractOnMessageBehavior<ControllerC
         }
     }
 
+    /** For {@code awaitChanges}. A controller that was cut off or frozen may have a successor with later changes. */
+    private <R> void answerIfStillLeading(ControllerCommand.Submit<R> submit, R answer) {
+        long offset = image.offset();
+        log.confirmLeads(leads -> submit.reply()
+                .accept(
+                        leads
+                                ? answer
+                                : submit.request()
+                                        .refused(
+                                                ErrorCode.NOT_CONTROLLER, "the controller has moved to another broker"),
+                        leads ? offset : -1L));
+    }
+
     private <R> void begin(ControllerCommand.Submit<R> submit) {
         Decision<R> decision;
         try {
@@ -180,7 +193,11 @@ public final class ControllerActor extends AbstractOnMessageBehavior<ControllerC
             refuse(submit, ErrorCode.UNKNOWN_SERVER_ERROR, "the controller failed: " + bug);
             return;
         }
-        if (decision.records().isEmpty()) {
+        if (submit.request() instanceof ControllerRequest.AlterQuotas quotas
+                && quotas.changes().isEmpty()) {
+            answerIfStillLeading(submit, decision.answer());
+            return;
+        } else if (decision.records().isEmpty()) {
             submit.reply().accept(decision.answer(), image.offset());
             return;
         }

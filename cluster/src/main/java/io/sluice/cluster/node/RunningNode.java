@@ -19,6 +19,7 @@ import io.sluice.cluster.Health;
 import io.sluice.cluster.ListenerFailure;
 import io.sluice.cluster.Node.Quorum;
 import io.sluice.cluster.SluiceNode;
+import io.sluice.cluster.backup.Restores;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.controller.ControllerRequest;
 import io.sluice.cluster.controller.QuorumDescription;
@@ -134,6 +135,11 @@ final class RunningNode implements SluiceNode {
     @Override
     public boolean isReady() {
         return started;
+    }
+
+    @Override
+    public int restores() {
+        return Restores.count(parts.images.image());
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.sluice.http.route.Subject;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
@@ -56,15 +57,24 @@ final class GrantLogins {
         return grants.stream().findFirst();
     }
 
-    /** @throws ProblemException if the grant is invalid or has ended */
-    Caller logIn(String token, Session peer, String route, boolean isProxied) {
+    /** Fails with a {@link ProblemException} if the grant has ended, or if the node cannot tell. */
+    CompletionStage<Caller> logIn(String token, Session peer, String route, boolean isProxied) {
+        Holder holder = holder(token, peer, route, isProxied);
+        return subjects.awaitContact().thenApply(_ -> {
+            holder.requireSession();
+            return holder;
+        });
+    }
+
+    /** @throws ProblemException if the grant is invalid or is known to have ended */
+    private Holder holder(String token, Session peer, String route, boolean isProxied) {
         GrantTokens.Claims claims = tokens.read(token)
                 // A node that asks for no login issues grants to everybody.
                 .filter(signed -> !needsLogin || !signed.issuer().principal().isAnonymous())
                 .orElseThrow(() -> failed(peer, null, "The grant is invalid, or belongs to another cluster."));
-        Caller holder = new Holder(claims, peer, route, isProxied);
+        Holder holder = new Holder(claims, peer, route, isProxied);
         try {
-            holder.requireSession();
+            holder.requireValid();
         } catch (ProblemException ended) {
             throw failed(peer, claims.grant().subject(), ended.problem().detail());
         }
@@ -134,23 +144,33 @@ final class GrantLogins {
             return security.isExpired(identity());
         }
 
+        /** A socket that ends for lack of contact connects again, perhaps to another node. */
         @Override
         public boolean isRevoked() {
+            return isKnownAsRevoked() || !subjects.isInContact();
+        }
+
+        private boolean isKnownAsRevoked() {
             return subject.isRevoked(claims.stamp()) || !security.isCurrent(identity());
         }
 
         @Override
         public void requireSession() {
+            requireValid();
+            subjects.requireContact();
+        }
+
+        void requireValid() {
             if (isExpired()) {
                 throw unauthorized("The grant has expired: fetch a new one.");
-            } else if (isRevoked()) {
+            } else if (isKnownAsRevoked()) {
                 throw unauthorized("The grant was revoked, or the login of its issuer has ended.");
             }
         }
 
         @Override
         public Caller renew(String ticket) {
-            Caller next = logIn(ticket, peer, route, isProxied);
+            Caller next = holder(ticket, peer, route, isProxied);
             if (!next.identity().principal().equals(identity().principal())
                     || !next.grant().map(Grant::subject).equals(grant().map(Grant::subject))) {
                 throw forbidden("The grant has another issuer or subject than this connection.");

@@ -87,8 +87,7 @@ public final class Logins implements Authenticator {
         }
         if (grant.isPresent()) {
             Session holder = forwarded(grantProofs, endpoint, exchange, peer).orElse(peer);
-            return CompletableFuture.completedFuture(
-                    grants.logIn(grant.get(), holder, endpoint.name(), proxies.isProxied(exchange.request())));
+            return grants.logIn(grant.get(), holder, endpoint.name(), proxies.isProxied(exchange.request()));
         }
         Optional<Session> proven = forwarded(proofs, endpoint, exchange, peer).or(() -> derived(exchange, peer));
         if (proven.isPresent()) {

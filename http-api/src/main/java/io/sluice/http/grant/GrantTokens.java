@@ -70,8 +70,9 @@ public final class GrantTokens {
         }
     }
 
-    /** A cluster that was restored from a backup may have the secret of the original. */
+    /** A cluster that was restored from a backup may have the secret of the original, and lacks its later revocations. */
     private String purpose() {
-        return "http grant of " + node.metadata().clusterId();
+        int restores = node.restores();
+        return "http grant of " + node.metadata().clusterId() + (restores == 0 ? "" : " after restore " + restores);
     }
 }

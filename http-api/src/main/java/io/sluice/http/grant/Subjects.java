@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.grant;
 
+import akka.actor.Cancellable;
+import akka.actor.typed.ActorSystem;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.cluster.Node;
@@ -11,7 +14,10 @@ import io.sluice.cluster.security.SubjectId;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.http.route.Subject;
+import io.sluice.log.ErrorCode;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -29,6 +35,9 @@ public final class Subjects {
 
     private static final int CATCH_UP_TIMEOUT_MS = 2_000;
 
+    /** Grants outlast a silent controller for as long as it takes to declare it dead, and this much for the next one. */
+    private static final long ELECTION_MS = 3_000;
+
     private final Node node;
     private final SubjectUsage usage;
     private final ProducerNames producers;
@@ -36,8 +45,8 @@ public final class Subjects {
     private final double writeRate;
     private final double quotaShare;
     private final long memoryMax;
-    private CompletableFuture<Void> lastCatchUp = CompletableFuture.completedFuture(null);
-    private boolean lastHasBegun = true;
+    private final ClusterContact contact;
+    private final Counter unconfirmed;
 
     public Subjects(Node node, MeterRegistry meters, InstantSource clock) {
         this.node = node;
@@ -47,6 +56,13 @@ public final class Subjects {
         this.writeRate = node.settings().intValue(WRITE_RATE);
         this.quotaShare = node.settings().intValue(QUOTA_PERCENT) / 100.0;
         this.memoryMax = node.settings().longValue(SubjectUsage.MEMORY_SETTING);
+        this.contact = new ClusterContact(
+                () -> node.controller()
+                        .awaitChanges(CATCH_UP_TIMEOUT_MS)
+                        .thenApply(outcome -> outcome.error() == ErrorCode.NONE),
+                node.settings().intValue("sluice.cluster.heartbeat.pause.ms") + ELECTION_MS,
+                clock);
+        this.unconfirmed = meters.counter("sluice.grants.unconfirmed");
         Gauge.builder("sluice.grants.revocations", () -> revocations().size()).register(meters);
     }
 
@@ -55,22 +71,40 @@ public final class Subjects {
      * may be too old. That can end a grant early, but never keeps one valid.
      */
     public CompletionStage<Long> stamp() {
-
-        return catchUp().thenApply(done -> revocations().stamp());
+        return contact.catchUp().thenApply(done -> revocations().stamp());
     }
 
-    /** All calls during one request to the controller share the next one, so that grants can't fill its queue. */
-    private synchronized CompletionStage<Void> catchUp() {
-        if (lastHasBegun) {
-            lastHasBegun = false;
-            lastCatchUp = lastCatchUp.thenCompose(done -> beginCatchUp()).exceptionally(failure -> null);
+    /** Whether this node would know of a revocation. The only voter makes them all itself. */
+    public boolean isInContact() {
+        return isOnlyVoter() || contact.isRecent();
+    }
+
+    private boolean isOnlyVoter() {
+        List<Integer> voters = node.voters();
+        return voters.size() == 1 && voters.getFirst() == node.id();
+    }
+
+    /** Completes when the node is in contact, or has failed to renew it. */
+    public CompletionStage<Void> awaitContact() {
+        return isInContact() ? CompletableFuture.completedFuture(null) : contact.catchUp();
+    }
+
+    /** @throws io.sluice.http.route.ProblemException that clients retry, unless the node is in contact */
+    public void requireContact() {
+        if (!isInContact()) {
+            unconfirmed.increment();
+            throw Problem.of(
+                            ProblemKind.NOT_READY,
+                            "The node has lost contact with the cluster, so it can't tell whether the grant was revoked. Retry, or use another node.")
+                    .asException();
         }
-        return lastCatchUp;
     }
 
-    private synchronized CompletionStage<Void> beginCatchUp() {
-        lastHasBegun = true;
-        return node.controller().awaitChanges(CATCH_UP_TIMEOUT_MS).thenApply(outcome -> null);
+    /** Renews the contact in the background, because requests and streams check their grants again while they last. */
+    public Cancellable keepContact(ActorSystem<?> system) {
+        Duration interval = ClusterContact.REFRESH_INTERVAL;
+        return system.scheduler()
+                .scheduleWithFixedDelay(interval, interval, contact::refresh, system.executionContext());
     }
 
     public Subject of(Principal issuer, String name) {

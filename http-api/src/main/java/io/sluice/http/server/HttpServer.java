@@ -87,7 +87,7 @@ public final class HttpServer implements Protocol.Server {
     private final Sockets sockets;
     private final Supplier<List<String>> others;
     private final HttpListener listener;
-    private final Cancellable history;
+    private final List<Cancellable> timers;
     private volatile Optional<ServerBinding> http2 = Optional.empty();
 
     private HttpServer(
@@ -98,7 +98,7 @@ public final class HttpServer implements Protocol.Server {
             Sockets sockets,
             Supplier<List<String>> others,
             HttpListener listener,
-            Cancellable history) {
+            List<Cancellable> timers) {
         this.system = system;
         this.waits = waits;
         this.streams = streams;
@@ -106,7 +106,7 @@ public final class HttpServer implements Protocol.Server {
         this.others = others;
         this.blocking = blocking;
         this.listener = listener;
-        this.history = history;
+        this.timers = timers;
     }
 
     /**
@@ -193,7 +193,7 @@ public final class HttpServer implements Protocol.Server {
                             sockets,
                             () -> others(node),
                             bound,
-                            overview.keepHistory(system))
+                            List.of(overview.keepHistory(system), subjects.keepContact(system)))
                     .withHttp2(node, options, admission, serve.apply(options.http2Routes(all)));
         } catch (IOException | RuntimeException e) {
             ThreadPools.stop(blocking, FINISH_MAX);
@@ -370,7 +370,7 @@ public final class HttpServer implements Protocol.Server {
     /** Stops listening, lets requests that are being answered end, closes all connections, and waits until that is done. */
     @Override
     public void close() {
-        history.cancel();
+        timers.forEach(Cancellable::cancel);
         waits.close();
         streams.shutdown();
         CompletableFuture<?> saidBye =
