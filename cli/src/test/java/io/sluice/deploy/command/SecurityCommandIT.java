@@ -2,18 +2,25 @@
 package io.sluice.deploy.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.Counter;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.deploy.broker.Broker;
+import io.sluice.testing.Patience;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -212,9 +219,62 @@ class SecurityCommandIT {
                 .hasLineCount(1);
 
         admin("", "security user delete alice");
+        assertThat(admin("", "security acl list alice")).isEqualTo("no ACLs\n");
         assertThat(run(alice, "", "topics list").err())
                 .contains("Authentication failed")
                 .hasLineCount(1);
+    }
+
+    @Test
+    void aWaitingConsumerLearnsThatItsUserWasDeleted() throws IOException {
+        Path waiter = login("waiter", PASSWORD);
+        admin(PASSWORD + "\n", "security user set waiter");
+        admin("first\n", "produce waited");
+        admin("", "security acl add waiter --operation read --topic waited");
+        Map<String, Object> settings = new HashMap<>(PropertiesFile.read("", waiter.resolve("client.properties")));
+        settings.putAll(Map.of(
+                "bootstrap.servers", broker.bootstrap(), "auto.offset.reset", "earliest", "fetch.max.wait.ms", 20_000));
+        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            consumer.assign(consumer.partitionsFor("waited").stream()
+                    .map(one -> new TopicPartition("waited", one.partition()))
+                    .toList());
+            Awaitility.await()
+                    .pollInSameThread()
+                    .until(() -> !consumer.poll(Duration.ofMillis(100)).isEmpty());
+
+            admin("", "security user delete waiter");
+            admin("second\n", "produce waited");
+
+            assertThatThrownBy(() -> consumer.poll(Patience.WITHIN)).isInstanceOf(SaslAuthenticationException.class);
+        }
+    }
+
+    @Test
+    void theSamePasswordChangesNothing() {
+        admin(PASSWORD + "\n", "security user set same");
+        var before = broker.node().security().image().users().credentials("same");
+
+        String said = admin(PASSWORD + "\n", "security user set same");
+
+        assertThat(said).isEqualTo("same has this password already\n");
+        assertThat(broker.node().security().image().users().credentials("same")).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SCRAM-SHA-256", "SCRAM-SHA-512"})
+    void anAdministratorChangesTheirOwnPassword(String mechanism) throws IOException {
+        Path own = login(mechanism, PASSWORD);
+        Path settings = own.resolve("client.properties");
+        Files.writeString(
+                settings, Files.readString(settings).replace("mechanism=SCRAM-SHA-512", "mechanism=" + mechanism));
+        admin(PASSWORD + "\n", "security user set " + mechanism);
+        admin("", "security acl add " + mechanism + " --operation alter --cluster");
+
+        Cli.Said said = run(own, "another\n", "security user set " + mechanism);
+
+        assertThat(said).isEqualTo(new Cli.Said(0, "set the password of " + mechanism + "\n", ""));
+        assertThat(admin("another\n", "security user set " + mechanism)).contains("already");
+        admin("", "security user delete " + mechanism);
     }
 
     @Test

@@ -92,7 +92,7 @@ final class FilesSettings extends AbstractConfig {
         Matcher bucket = BUCKET.matcher(url);
         Optional<Path> folder = folder();
         if (folder.isPresent()) {
-            return new FolderStore(folder.get());
+            return FolderStore.shared(folder.get());
         } else if (!bucket.matches()) {
             throw new IllegalArgumentException("must be " + FORMS + ". A bucket's name has 3 to 63 lower-case letters,"
                     + " digits, dots or hyphens, and a prefix has letters, digits and / . - _ =."
