@@ -16,7 +16,7 @@ class SluiceJsPrefixIT {
                 import { subscribe, produce } from './sluice.mjs';
                 const fetch = async (url) => {
                   console.log(String(url));
-                  return new Response('{"ticket": "t"}');
+                  return new Response('{"ticket": "t", "results": []}');
                 };
                 const bye = { type: 'bye', reconnect: true, to: ['wss://127.0.0.1:2/v1/subscribe'] };
                 class Stopping {
@@ -45,7 +45,7 @@ class SluiceJsPrefixIT {
                 import { subscribe, produce } from './sluice.mjs';
                 const fetch = async ({ pathname }) => {
                   console.log(pathname);
-                  return new Response('{"ticket": "t"}', { status: pathname.startsWith('/v1/') ? 200 : 404 });
+                  return new Response('{"ticket": "t", "results": []}', { status: pathname.startsWith('/v1/') ? 200 : 404 });
                 };
                 class Dropping {
                   constructor(url) {
