@@ -2,7 +2,6 @@
 package io.sluice.actors.subscription;
 
 import io.sluice.actors.partition.DataWaiter;
-import java.lang.ref.SoftReference;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -15,19 +14,21 @@ final class DecodingReader implements PartitionReader {
     private final RecordDecoder decoder;
     private final String topic;
     private final Executor blocking;
-    /** Spares a large batch one read for each part. No limit counts it, so the JVM may take it back. */
-    private volatile SoftReference<PartitionRead.Batches> recent = new SoftReference<>(null);
+    private final RecentReads recent;
+    private final RecentReads.Slot latest;
 
-    DecodingReader(PartitionReader stored, RecordDecoder decoder, String topic, Executor blocking) {
+    DecodingReader(PartitionReader stored, RecordDecoder decoder, String topic, Executor blocking, RecentReads recent) {
         this.stored = stored;
         this.decoder = decoder;
         this.topic = topic;
         this.blocking = blocking;
+        this.recent = recent;
+        this.latest = recent.new Slot();
     }
 
     @Override
     public CompletionStage<PartitionRead> read(long offset, int maxBytes) {
-        return Optional.ofNullable(recent.get())
+        return recent.find(latest, offset)
                 .filter(known -> !isClosed())
                 .flatMap(known -> decode(known, offset))
                 .orElseGet(() -> stored.read(offset, maxBytes).thenCompose(read -> found(read, offset)));
@@ -35,7 +36,7 @@ final class DecodingReader implements PartitionReader {
 
     private CompletionStage<PartitionRead> found(PartitionRead read, long offset) {
         if (read instanceof PartitionRead.Batches batches) {
-            recent = new SoftReference<>(batches);
+            latest.keep(latest, batches);
             return decode(batches, offset).orElseGet(() -> CompletableFuture.completedFuture(read));
         }
         return CompletableFuture.completedFuture(read);
@@ -67,12 +68,13 @@ final class DecodingReader implements PartitionReader {
 
     @Override
     public void await(DataWaiter waiter, long offset) {
-        recent.clear();
+        latest.clear();
         stored.await(waiter, offset);
     }
 
     @Override
     public void close(DataWaiter waiter) {
+        latest.clear();
         stored.close(waiter);
     }
 }

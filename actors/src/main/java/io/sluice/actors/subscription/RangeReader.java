@@ -4,7 +4,6 @@ package io.sluice.actors.subscription;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.subscription.index.ReaderSource;
 import io.sluice.log.LogView;
-import java.lang.ref.SoftReference;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -26,41 +25,44 @@ public final class RangeReader {
      */
     public record Range(List<DecodedBatch> batches, boolean deleted) {}
 
-    private record Recent(int leaderEpoch, List<DecodedBatch> batches) {}
+    /** An offset may be written anew in a later epoch. */
+    private record Log(Object readers, int leaderEpoch) {}
 
     private final SubscriptionEngine engine;
     private final SubscribedPartition partition;
     private final Executor executor;
     private final Executor later;
+    private final RecentReads recent;
+    private final RecentReads.Slot latest;
 
-    /** Workers take a few records each, and their batch should be decoded only once. */
-    private volatile SoftReference<Recent> recent = new SoftReference<>(null);
-
-    RangeReader(SubscriptionEngine engine, SubscribedPartition partition, Executor executor) {
+    RangeReader(SubscriptionEngine engine, SubscribedPartition partition, Executor executor, RecentReads recent) {
         this.engine = engine;
         this.partition = partition;
         this.executor = executor;
+        this.recent = recent;
+        this.latest = recent.new Slot();
         this.later = CompletableFuture.delayedExecutor(
                 SubscriptionSettings.LOOKUP_INTERVAL.toMillis(), TimeUnit.MILLISECONDS, executor);
     }
 
     /** The batch that covers an offset. It lacks the records that were deleted or compacted. Fails with a {@link SubscriptionException}. */
     public CompletableFuture<DecodedBatch> batchAt(long offset) {
-        Recent known = recent.get();
-        if (known != null && known.leaderEpoch() == leader().epoch()) {
-            for (DecodedBatch batch : known.batches()) {
-                if (batch.fromOffset() <= offset && offset < batch.nextOffset()) {
-                    return CompletableFuture.completedFuture(batch);
-                }
-            }
-        }
-        int epoch = leader().epoch();
-        return from(offset, Isolation.READ_UNCOMMITTED).thenApply(range -> {
-            if (!range.deleted()) {
-                recent = new SoftReference<>(new Recent(epoch, range.batches()));
-            }
-            return range.batches().get(0);
-        });
+        return batchAt(offset, latest);
+    }
+
+    private CompletableFuture<DecodedBatch> batchAt(long offset, Object readers) {
+        Log log = new Log(readers, leader().epoch());
+        return recent.find(log, offset)
+                .flatMap(known -> known.batches().stream()
+                        .filter(batch -> offset < batch.nextOffset())
+                        .findFirst())
+                .map(CompletableFuture::completedFuture)
+                .orElseGet(() -> from(offset, Isolation.READ_UNCOMMITTED).thenApply(range -> {
+                    if (!range.deleted()) {
+                        latest.keep(log, new PartitionRead.Batches(range.batches(), false));
+                    }
+                    return range.batches().getFirst();
+                }));
     }
 
     /** All batches of one read, which this reader does not keep. Fails with a {@link SubscriptionException}. */
@@ -68,19 +70,22 @@ public final class RangeReader {
         return CompletableFuture.completedFuture(0).thenCompose(attempt -> read(offset, isolation, attempt));
     }
 
-    /** Like {@link #batchAt}, but the records have passed a decoder, and may be only some of their batch. */
+    /**
+     * Like {@link #batchAt}, but the records have passed a decoder, and may be only some of their batch. All queues of the
+     * partition share these reads, so the offset must be one that is locked.
+     */
     public CompletableFuture<DecodedBatch> decodedAt(long offset, RecordDecoder decoder) {
+        CompletableFuture<DecodedBatch> stored = batchAt(offset, partition);
         return decoder.equals(RecordDecoder.NONE)
-                ? batchAt(offset)
-                : batchAt(offset)
-                        .thenCompose(batch -> DecodedParts.of(
-                                        batch, decoder, partition.name().topic())
-                                .at(offset, executor));
+                ? stored
+                : stored.thenCompose(batch -> DecodedParts.of(
+                                batch, decoder, partition.name().topic())
+                        .at(offset, executor));
     }
 
     /** Frees the batches that were read last. */
     public void forget() {
-        recent.clear();
+        latest.clear();
     }
 
     private CompletionStage<Range> read(long offset, Isolation isolation, int attempt) {

@@ -26,6 +26,7 @@ public final class SubscriptionEngine implements Subscriptions {
     private final Executor coldReads;
     private final BatchDecoder decoder;
     private final SharedBatches shared;
+    private final RecentReads recent;
     private final ReaderMemory memory;
     private final Scanners scanners;
     private final LeaderEnds ends;
@@ -58,6 +59,7 @@ public final class SubscriptionEngine implements Subscriptions {
         this.memory = new ReaderMemory(settings.memoryBytes(), System::nanoTime, meters);
         this.shared = new SharedBatches(
                 () -> Math.min(settings.sharedBytes(), memory.limit(ReaderMemory.Share.HANDED_OVER)), timing, meters);
+        this.recent = new RecentReads(() -> memory.limit(ReaderMemory.Share.ANSWERS), meters.recentBytes);
         this.scanners = new Scanners(
                 settings.sharedBytes(),
                 () -> memory.limit(ReaderMemory.Share.INDEXED),
@@ -79,6 +81,7 @@ public final class SubscriptionEngine implements Subscriptions {
         this.coldReads = engine.coldReads;
         this.decoder = engine.decoder;
         this.shared = engine.shared;
+        this.recent = engine.recent;
         this.memory = engine.memory;
         this.scanners = engine.scanners;
         this.ends = engine.ends;
@@ -117,7 +120,7 @@ public final class SubscriptionEngine implements Subscriptions {
 
     @Override
     public RangeReader reader(UUID topicId, PartitionName partition) {
-        return new RangeReader(this, new SubscribedPartition(topicId, partition), blocking);
+        return new RangeReader(this, new SubscribedPartition(topicId, partition), blocking, recent);
     }
 
     @Override
@@ -143,7 +146,7 @@ public final class SubscriptionEngine implements Subscriptions {
         return new ReaderSource(
                 new TopicPartition(partition.topicId(), topic, partition.name().partition()),
                 new Identity(replica, isolation, recordDecoder),
-                decoded ? () -> new DecodingReader(stored.get(), recordDecoder, topic, blocking) : stored,
+                decoded ? () -> new DecodingReader(stored.get(), recordDecoder, topic, blocking, recent) : stored,
                 end,
                 decoded);
     }

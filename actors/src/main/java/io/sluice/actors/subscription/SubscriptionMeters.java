@@ -64,6 +64,9 @@ public final class SubscriptionMeters {
     /** Memory of decoded batches that are kept for others, with their encodings. */
     public final AtomicLong sharedBytes = new AtomicLong();
 
+    /** Memory of the {@link RecentReads}. */
+    public final AtomicLong recentBytes = new AtomicLong();
+
     /** Batches let go for want of room. */
     public final LongAdder sharedEvictions = new LongAdder();
 

@@ -71,6 +71,10 @@ public final class SubscriptionMetrics {
                 "subscription.shared.bytes",
                 "memory used by decoded batches that are kept for other subscriptions",
                 meters.sharedBytes::get);
+        metrics.gauge(
+                "subscription.recent.bytes",
+                "memory used by the batches that queues and subscribers with a schema have read last",
+                meters.recentBytes::get);
         metrics.counter(
                 "subscription.shared.evicted",
                 "decoded batches removed to make room for others (sluice.subscription.shared.bytes)",

@@ -249,6 +249,7 @@ final class MemberTopic {
         started.completeExceptionally(reason);
         List.copyOf(waiting).forEach(fetch -> fetch.fail(reason));
         for (Partition partition : partitions.values()) {
+            partition.reader.forget();
             if (partition.awaiting != null) {
                 partition.awaiting.cancel(false);
             }
