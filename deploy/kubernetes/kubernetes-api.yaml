@@ -164,7 +164,7 @@ metadata:
     app.kubernetes.io/version: "0.1.0"
   annotations:
     # Tells the next upgrade whether it restarts the pods.
-    checksum/pod: "795a85adf45f80c2c990de935f558d93e480880c67d4fe70a031489bbfa3b136"
+    checksum/pod: "7bf8761effa05929be809beb093d661349bfb6606fd50f44d7ab14ce2de9be20"
 spec:
   serviceName: sluice-nodes
   replicas: 3

@@ -134,7 +134,7 @@ metadata:
     app.kubernetes.io/version: "0.1.0"
   annotations:
     # Tells the next upgrade whether it restarts the pods.
-    checksum/pod: "721039edca18f655090c0371e79467a09099d5cd5d88388fed5ef6b4484fe89e"
+    checksum/pod: "64c7277e4d3b8b01507a1af46105ff2b86d052adf57ff0c58c03951cbe6f595d"
 spec:
   serviceName: sluice-nodes
   replicas: 3
