@@ -45,12 +45,13 @@ record PostgresSource(DebeziumSettings settings, Connection connection) implemen
                     CASE WHEN NOT pg_has_role(c.relowner, 'USAGE') THEN 'NOT_OWNED' END,
                     CASE WHEN k.indrelid IS NULL THEN 'NO_KEY' WHEN NOT k.indimmediate THEN 'DEFERRABLE_KEY' END,
                     CASE WHEN g.attrelid IS NOT NULL THEN 'GENERATED' END,
-                    CASE WHEN k.indkey::int2[] && g.columns THEN 'GENERATED_KEY' END,
+                    CASE WHEN k.indkey::int2[] OPERATOR(pg_catalog.&&) g.columns THEN 'GENERATED_KEY' END,
                     CASE WHEN (c.relreplident = 'f' AND g.attrelid IS NULL
                         OR c.relreplident = 'd' AND k.indimmediate AND k.indisvalid
-                            AND (k.indkey::int2[] && g.columns) IS NOT TRUE
+                            AND (k.indkey::int2[] OPERATOR(pg_catalog.&&) g.columns) IS NOT TRUE
                         OR c.relreplident = 'i' AND EXISTS (SELECT FROM pg_index x WHERE x.indrelid = c.oid
-                            AND x.indisreplident AND x.indisvalid AND (x.indkey::int2[] && g.columns) IS NOT TRUE))
+                            AND x.indisreplident AND x.indisvalid
+                            AND (x.indkey::int2[] OPERATOR(pg_catalog.&&) g.columns) IS NOT TRUE))
                         IS NOT TRUE THEN 'NO_IDENTITY' END,
                     CASE WHEN c.relreplident = 'f' THEN 'FULL_IDENTITY' END,
                     CASE WHEN CAST(? AS boolean) AND format('%I.%I', n.nspname, c.relname) NOT IN
