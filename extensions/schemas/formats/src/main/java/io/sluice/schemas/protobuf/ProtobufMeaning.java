@@ -5,7 +5,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
-import com.google.protobuf.Descriptors.FieldDescriptor.Type;
 import java.util.Optional;
 
 /** Finds out whether a field would read other values than were written, although their encoding fits. */
@@ -23,13 +22,15 @@ final class ProtobufMeaning {
                     + Declarations.keyword(writer));
         } else if (reader.getJavaType() == JavaType.MESSAGE) {
             return changeOfBuiltInType(reader, writer);
-        } else if ((reader.hasDefaultValue() || writer.hasDefaultValue() || reader.getType() == Type.ENUM)
+        } else if ((reader.hasDefaultValue()
+                        || writer.hasDefaultValue()
+                        || reader.getType() == FieldDescriptor.Type.ENUM)
                 && !reader.isRepeated()
                 && !writer.isRequired()
                 && !absent(reader).equals(absent(writer))) {
             return Optional.of("the reader has another default than the writer");
         }
-        return reader.getType() == Type.ENUM && writer.getType() == Type.ENUM
+        return reader.getType() == FieldDescriptor.Type.ENUM && writer.getType() == FieldDescriptor.Type.ENUM
                 ? movedConstant(reader, writer)
                 : Optional.empty();
     }
@@ -39,11 +40,14 @@ final class ProtobufMeaning {
                 reader.getMessageType().getField(part), writer.getMessageType().getField(part));
     }
 
-    private static boolean holds(Type reader, Type writer) {
+    private static boolean holds(FieldDescriptor.Type reader, FieldDescriptor.Type writer) {
         return reader == writer
                 || switch (writer) {
-                    case INT32, ENUM -> reader == Type.INT32 || reader == Type.ENUM || reader == Type.INT64;
-                    case UINT32 -> reader == Type.INT64 || reader == Type.UINT64;
+                    case INT32, ENUM ->
+                        reader == FieldDescriptor.Type.INT32
+                                || reader == FieldDescriptor.Type.ENUM
+                                || reader == FieldDescriptor.Type.INT64;
+                    case UINT32 -> reader == FieldDescriptor.Type.INT64 || reader == FieldDescriptor.Type.UINT64;
                     case BOOL, SINT32, STRING, BYTES -> true;
                     default -> false;
                 };
@@ -68,7 +72,10 @@ final class ProtobufMeaning {
             case EnumValueDescriptor constant -> Long.valueOf(constant.getNumber());
             case Boolean flag -> Long.valueOf(flag ? 1 : 0);
             case Integer number ->
-                Long.valueOf(field.getType() == Type.UINT32 ? Integer.toUnsignedLong(number) : number.longValue());
+                Long.valueOf(
+                        field.getType() == FieldDescriptor.Type.UINT32
+                                ? Integer.toUnsignedLong(number)
+                                : number.longValue());
             case String text -> ByteString.copyFromUtf8(text);
             case Object other -> other;
         };
