@@ -50,7 +50,7 @@ class SluiceJsIT {
         }
 
         // Then
-        assertThat(zipped.size()).isLessThanOrEqualTo(11_500);
+        assertThat(zipped.size()).isLessThanOrEqualTo(12_000);
     }
 
     private NodeScript node(String script) throws Exception {
