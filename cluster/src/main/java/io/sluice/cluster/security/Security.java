@@ -186,7 +186,7 @@ public final class Security implements AutoCloseable {
 
     /** Whether a stored user has been deleted or has got another password since the login. This is as cheap. */
     public boolean isOutdated(Identity identity) {
-        return identity.stored() && identity.credentialId() != 0
+        return (identity.stored() && identity.credentialId() != 0)
                 ? users().identity(identity.principal().name(), secret()).credentialId() != identity.credentialId()
                 : isDeleted(identity);
     }

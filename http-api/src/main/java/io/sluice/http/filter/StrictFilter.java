@@ -56,7 +56,7 @@ public record StrictFilter(Filter filter, Encoding key, Encoding value) {
         // The test is always made, so that the question notes an undecided side.
         boolean result = question.holds(asked);
         var test = (Expression.Test) asked;
-        return readable.test(test.field()) && !question.lacksValueFor(test) ? result : unknown;
+        return (readable.test(test.field()) && !question.lacksValueFor(test)) ? result : unknown;
     }
 
     private static boolean reads(Expression asked, Side side) {

@@ -30,7 +30,7 @@ final class Like {
         return new Operand(SqlType.BOOLEAN, row -> {
             String text = (String) subject.evaluate(row);
             String pattern = (String) patterns.evaluate(row);
-            return text == null || pattern == null
+            return (text == null || pattern == null)
                     ? null
                     : matches(text, known == null ? parse(pattern, escape) : known, row);
         });

@@ -31,7 +31,7 @@ final class Predicates {
     }
 
     private static Boolean known(BiPredicate<Object, Object> holds, Object a, Object b) {
-        return a == null || b == null ? null : holds.test(a, b);
+        return (a == null || b == null) ? null : holds.test(a, b);
     }
 
     static Operand distinct(List<Operand> sides) {

@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /** The kinds of columns, named by their letters in {@code forms.txt}, with values at and beyond the usual limits. */
+@SuppressWarnings("ImmutableEnumChecker") // The types and the lists of samples never change.
 enum Column {
     P(SqlType.BOOLEAN, "boolean", "true|false"),
     I(SqlType.INTEGER, "int", "0|1|-1|2|7|-5|100|46341|55296|1500000000|2147483647|-2147483648"),
