@@ -19,6 +19,33 @@ public final class SubscriptionMetrics {
         metrics.counter("snapshot.expired", "readers that had to take a new snapshot", meters.expired);
     }
 
+    private static void bindMemory(SubscriptionMeters meters, Meters metrics) {
+        metrics.gauge(
+                "subscription.memory.bytes",
+                "memory of the readers, and of the batches, jobs and answers that they hold",
+                () -> ReaderMemory.used(meters));
+        metrics.counter(
+                "subscription.memory.shed",
+                "times that a stalled subscription gave back what it had read",
+                meters.shed);
+        metrics.counter(
+                "subscription.memory.evicted",
+                "stalled readers that were disconnected because others needed their memory",
+                meters.evicted);
+        metrics.gauge(
+                "subscription.shared.bytes",
+                "memory used by decoded batches that are kept for other subscriptions",
+                meters.sharedBytes::get);
+        metrics.gauge(
+                "subscription.recent.bytes",
+                "memory used by the batches that queues and subscribers with a schema have read last",
+                meters.recentBytes::get);
+        metrics.counter(
+                "subscription.shared.evicted",
+                "decoded batches removed to make room for others (sluice.subscription.shared.bytes)",
+                meters.sharedEvictions);
+    }
+
     public static void bind(SubscriptionMeters meters, SnapshotMeters snapshots, MeterRegistry registry, int nodeId) {
         Meters metrics = new Meters(registry, nodeId);
         bindSnapshots(snapshots, metrics);
@@ -55,30 +82,7 @@ public final class SubscriptionMetrics {
                 "reads served from records that another subscription had read or was reading",
                 meters.sharedHits);
         metrics.counter("subscription.shared.misses", "reads from the log", meters.sharedMisses);
-        metrics.gauge(
-                "subscription.memory.bytes",
-                "memory of the readers, and of the batches, jobs and answers that they hold",
-                () -> ReaderMemory.used(meters));
-        metrics.counter(
-                "subscription.memory.shed",
-                "times that a stalled subscription gave back what it had read",
-                meters.shed);
-        metrics.counter(
-                "subscription.memory.evicted",
-                "stalled readers that were disconnected because others needed their memory",
-                meters.evicted);
-        metrics.gauge(
-                "subscription.shared.bytes",
-                "memory used by decoded batches that are kept for other subscriptions",
-                meters.sharedBytes::get);
-        metrics.gauge(
-                "subscription.recent.bytes",
-                "memory used by the batches that queues and subscribers with a schema have read last",
-                meters.recentBytes::get);
-        metrics.counter(
-                "subscription.shared.evicted",
-                "decoded batches removed to make room for others (sluice.subscription.shared.bytes)",
-                meters.sharedEvictions);
+        bindMemory(meters, metrics);
         metrics.gauge(
                 "subscription.index.partitions",
                 "partitions of subscriptions that an index serves",
