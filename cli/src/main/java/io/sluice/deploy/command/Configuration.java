@@ -50,7 +50,7 @@ record Configuration(Path file, Map<String, String> defaults, List<SettingsSourc
         file.repeated().stream()
                 .filter(known)
                 .forEach(key -> findings.warn(path + ": " + key + ": is set more than once; the last value applies"));
-        return new SettingsSource(path.toString(), file.values(), file.doubtful());
+        return new SettingsSource(path.toString(), file.values(), file.doubtful(), false);
     }
 
     /** The one in the distribution; a program that is put together in another way has none. */

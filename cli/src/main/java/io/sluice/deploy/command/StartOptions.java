@@ -66,7 +66,11 @@ final class StartOptions {
                 .findFirst()
                 .map(name -> name + "://")
                 .orElse(PLAINTEXT);
-        return set(option, key, withPrefix(prefix, typed));
+        if (typed != null) {
+            sources.add(
+                    new SettingsSource(option, Map.of(key, withPrefix(prefix, typed)), Map.of(), !typed.contains("://")));
+        }
+        return this;
     }
 
     /** References are resolved later, so nothing is known yet about the protection of such an address. */

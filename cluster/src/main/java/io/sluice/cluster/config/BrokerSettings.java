@@ -181,6 +181,11 @@ public final class BrokerSettings {
         return intValue("node.id");
     }
 
+    /** Whether the user has written the listeners with their protocols, which a default or a bare address has not. */
+    public boolean namesProtocols() {
+        return addresses.areSpelledOut();
+    }
+
     /** {@code broker.rack}. */
     public Optional<String> rack() {
         return Optional.ofNullable(string("broker.rack")).filter(rack -> !rack.isEmpty());

@@ -18,6 +18,7 @@ final class ListenerAddresses {
             Listener.parse(LISTENERS, ConfigCatalog.BROKER.get(LISTENERS).defaultValue());
 
     private final List<Listener> bound;
+    private final boolean spelledOut;
     private final Map<String, Listener> advertised = new HashMap<>();
 
     ListenerAddresses(WrittenSettings written) {
@@ -25,6 +26,7 @@ final class ListenerAddresses {
         if (!written.isSet(LISTENERS)) {
             obeyFormerKeys(written);
         }
+        spelledOut = written.isSpelledOut(LISTENERS) || written.isSpelledOut(ADVERTISED);
         int refused = findings.refusals().size();
         List<Listener> parsed = written.values().containsKey(LISTENERS) ? parse(written, LISTENERS) : List.of(BUILT_IN);
         if (parsed.isEmpty() && findings.refusals().size() == refused) {
@@ -107,6 +109,10 @@ final class ListenerAddresses {
         } else {
             findings.warn(setting + ": without effect, because there is no listener " + told.name());
         }
+    }
+
+    boolean areSpelledOut() {
+        return spelledOut;
     }
 
     /** At least one. */

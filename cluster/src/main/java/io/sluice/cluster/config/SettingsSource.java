@@ -9,11 +9,12 @@ import java.util.Map;
  *
  * @param where a file's name, a variable or an option; empty if it goes without saying
  * @param doubtfulKeys see {@link SavedText#doubtfulKeys}
+ * @param completed whether the program has added a part of the values, such as the protocol of a listener
  */
-public record SettingsSource(String where, Map<String, String> values, Map<String, Integer> doubtfulKeys) {
+public record SettingsSource(String where, Map<String, String> values, Map<String, Integer> doubtfulKeys, boolean completed) {
     /** A source that has no lines. */
     public SettingsSource(String where, Map<String, String> values) {
-        this(where, values, Map.of());
+        this(where, values, Map.of(), false);
     }
 
     /** The keys in this source whose values are secret, sorted. */

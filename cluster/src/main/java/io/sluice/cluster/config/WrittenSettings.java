@@ -14,6 +14,7 @@ final class WrittenSettings {
     private final Map<String, String> defaults;
     private final Map<String, String> values;
     private final Set<String> written = new HashSet<>();
+    private final Set<String> completed = new HashSet<>();
     private final Map<String, String> doubtfulLines = new HashMap<>();
     private final Findings findings;
 
@@ -30,6 +31,9 @@ final class WrittenSettings {
                     findings.refuse(key + ": has no value");
                 } else {
                     put(key, value);
+                    if (source.completed()) {
+                        completed.add(key);
+                    }
                 }
             });
         }
@@ -61,6 +65,11 @@ final class WrittenSettings {
     /** Whether a source gives the key a value. A default does not count. */
     boolean isSet(String key) {
         return written.contains(key) && !get(key).isEmpty();
+    }
+
+    /** Whether the user has written the whole value. */
+    boolean isSpelledOut(String key) {
+        return isSet(key) && !completed.contains(key);
     }
 
     /** The default that replaces the built-in one, as in a container image; empty if there is none. */

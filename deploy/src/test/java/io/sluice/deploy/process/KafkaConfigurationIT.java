@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.process;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.deploy.process.Distribution.Result;
@@ -143,9 +145,21 @@ class KafkaConfigurationIT {
         return lines;
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"--check", "--kafka=0.0.0.0:0"})
+    void theImageDoesNotOpenAPortThatNobodyHasCalledPlaintext(String option) throws Exception {
+        Process process = image(Map.of(), option).redirectErrorStream(true).start();
+
+        assertThat(process.inputReader().lines())
+                .singleElement()
+                .asString()
+                .contains("kafka=0.0.0.0:", "sluice security init", "add kafka,http to sluice.security.open");
+        assertThat(process.waitFor()).isEqualTo(2);
+    }
+
     @Test
     void withoutVariablesTheImageHasItsDefaultsAndAsksForAnAdvertisedAddress() throws Exception {
-        List<String> lines = output(image(Map.of(), "--check"));
+        List<String> lines = output(image(Map.of(), "--check", "-D", "sluice.security.open=kafka,http"));
 
         assertThat(lines).hasSize(2).endsWith(VALID + folder.resolve("data"));
         assertThat(lines.get(0))

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.security.port;
 
+import java.util.stream.Collectors;
 import io.sluice.cluster.StartupException;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.ClusterSettings.HostPort;
@@ -30,6 +31,10 @@ final class OpenPorts {
 
     /** @param kind as {@code sluice.security.open} names it */
     private record Port(String kind, HostPort address, String remedy) {
+        boolean isKafka() {
+            return kind.equals(KAFKA);
+        }
+
         @Override
         public String toString() {
             return kind + "=" + address;
@@ -40,36 +45,57 @@ final class OpenPorts {
 
     /**
      * @param cluster where the node listens for other nodes
-     * @throws StartupException if Kafka clients must log in, but another port would let anybody in; it has a line for each
+     * @throws StartupException if a port would let anybody in without the user's consent
      */
     static Exposure check(BrokerSettings settings, HostPort cluster, Machine machine) {
+        SecuritySettings security = settings.security();
+        List<Port> reachable = withoutAuthentication(settings, cluster).stream()
+                .filter(port ->
+                        !machine.addresses(port.address().host()).stream().allMatch(InetAddress::isLoopbackAddress))
+                .toList();
+        List<Port> unlisted =
+                reachable.stream().filter(port -> !security.isOpen(port.kind())).toList();
+        if (unlisted.isEmpty()) {
+            return Exposure.NONE;
+        } else if (security.kafkaAuthenticates()) {
+            refuseBypasses(unlisted);
+        } else if (!settings.namesProtocols() || reachable.stream().noneMatch(Port::isKafka)) {
+            // Whoever has written an open Kafka listener has opened all the data, so the other ports need no consent.
+            throw new StartupException("other machines could use "
+                    + unlisted.stream().map(Port::toString).collect(Collectors.joining(", "))
+                    + " without a login: secure the node with `sluice security init`, or add "
+                    + unlisted.stream().map(Port::kind).distinct().collect(Collectors.joining(","))
+                    + " to sluice.security.open if this is intended");
+        }
+        return exposure(unlisted, machine);
+    }
+
+    /** The message has a line for each port. */
+    private static void refuseBypasses(List<Port> open) {
+        String refusals = open.stream()
+                .filter(port -> !port.isKafka())
+                .map(port -> "Kafka clients must authenticate, but " + port + " is open to anybody: " + port.remedy()
+                        + ", or add " + port.kind() + " to sluice.security.open if this is intended")
+                .collect(Collectors.joining("\n"));
+        if (!refusals.isEmpty()) {
+            throw new StartupException(refusals);
+        }
+    }
+
+    private static Exposure exposure(List<Port> ports, Machine machine) {
         List<String> open = new ArrayList<>();
-        List<String> refusals = new ArrayList<>();
         boolean isPublic = false;
-        for (Port port : withoutAuthentication(settings, cluster)) {
-            List<InetAddress> addresses = machine.addresses(port.address().host());
-            if (settings.security().isOpen(port.kind())
-                    || addresses.stream().allMatch(InetAddress::isLoopbackAddress)) {
-                continue;
-            }
-            if (settings.security().kafkaAuthenticates() && !port.kind().equals(KAFKA)) {
-                refusals.add("Kafka clients must authenticate, but " + port + " is open to anybody: " + port.remedy()
-                        + ", or add " + port.kind() + " to sluice.security.open if this is intended");
-            }
-            Optional<InetAddress> reachable =
-                    addresses.stream().filter(OpenPorts::isPublic).findFirst();
+        for (Port port : ports) {
+            Optional<InetAddress> reachable = machine.addresses(port.address().host()).stream()
+                    .filter(OpenPorts::isPublic)
+                    .findFirst();
             isPublic |= reachable.isPresent();
             open.add(port
                     + reachable
                             .map(address -> " (" + address.getHostAddress() + ")")
                             .orElse(""));
         }
-        if (!refusals.isEmpty()) {
-            throw new StartupException(String.join("\n", refusals));
-        }
-        return open.isEmpty()
-                ? Exposure.NONE
-                : new Exposure(isPublic ? Exposure.Level.PUBLIC : Exposure.Level.NETWORK, open);
+        return new Exposure(isPublic ? Exposure.Level.PUBLIC : Exposure.Level.NETWORK, open);
     }
 
     private static List<Port> withoutAuthentication(BrokerSettings settings, HostPort cluster) {

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The table of open ports in docs/reference/security-nodes.md. Nothing is bound. */
 class OpenPortsTest {
     private static final String LOGIN = "sasl.enabled.mechanisms=PLAIN listeners=SASL_PLAINTEXT://:9092";
+    private static final String CONSENT = "listeners=PLAINTEXT://:9092 sluice.security.open=kafka";
     private static final String ACLS = " authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
     @ParameterizedTest
@@ -24,16 +25,16 @@ class OpenPortsTest {
                 "sluice.http.listen=https://0.0.0.0:443 listener.name.http.ssl.client.auth=required | 10.0.0.7 | NONE"
                         + " | ''",
                 "listeners=PLAINTEXT://:9092 | 10.0.0.7 | NETWORK | kafka=0.0.0.0:9092",
-                "sluice.http.listen=0.0.0.0:80 | 100.64.0.7 | NETWORK | http=0.0.0.0:80",
-                "sluice.http.listen=0.0.0.0:80 | 2001:db8::7 | NETWORK | http=0.0.0.0:80",
-                "sluice.cluster.listen=10.0.0.7:2551 | 203.0.113.7 | NETWORK | cluster=10.0.0.7:2551",
+                CONSENT + " sluice.http.listen=0.0.0.0:80 | 100.64.0.7 | NETWORK | http=0.0.0.0:80",
+                CONSENT + " sluice.http.listen=0.0.0.0:80 | 2001:db8::7 | NETWORK | http=0.0.0.0:80",
+                CONSENT + " sluice.cluster.listen=10.0.0.7:2551 | 203.0.113.7 | NETWORK | cluster=10.0.0.7:2551",
                 "listeners=PLAINTEXT://:9092 | 203.0.113.7 | PUBLIC | kafka=0.0.0.0:9092 (203.0.113.7)",
                 "listeners=PLAINTEXT://:9092 sluice.security.open=kafka | 203.0.113.7 | NONE | ''",
                 "sluice.mqtt.listen=127.0.0.1:1883 | 203.0.113.7 | NONE | ''",
-                "sluice.mqtt.listen=0.0.0.0:1883 | 203.0.113.7 | PUBLIC | mqtt=0.0.0.0:1883 (203.0.113.7)",
+                CONSENT + " sluice.mqtt.listen=0.0.0.0:1883 | 203.0.113.7 | PUBLIC | mqtt=0.0.0.0:1883 (203.0.113.7)",
                 "sluice.mqtt.listen=0.0.0.0:1883 sluice.security.open=mqtt | 10.0.0.7 | NONE | ''",
                 "sluice.mqtt.listen=0.0.0.0:1883 sluice.mqtt.authentication=required | 10.0.0.7 | NONE | ''",
-                "sluice.mqtts.listen=0.0.0.0:8883 | 10.0.0.7 | NETWORK | mqtts=0.0.0.0:8883",
+                CONSENT + " sluice.mqtts.listen=0.0.0.0:8883 | 10.0.0.7 | NETWORK | mqtts=0.0.0.0:8883",
                 "sluice.mqtts.listen=0.0.0.0:8883 listener.name.mqtts.ssl.client.auth=required | 10.0.0.7 | NONE | ''",
                 LOGIN + " sluice.mqtt.listen=0.0.0.0:1883 | 203.0.113.7 | NONE | ''",
                 LOGIN + " sluice.http.listen=0.0.0.0:80 | 203.0.113.7 | NONE | ''",
@@ -64,6 +65,24 @@ class OpenPortsTest {
         assertThatThrownBy(() -> check(LOGIN + " " + settings, "10.0.0.7"))
                 .isInstanceOf(StartupException.class)
                 .hasMessageContainingAll(message, "sluice.security.open");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "sluice.http.listen=0.0.0.0:80 | http=0.0.0.0:80 | http",
+                "sluice.http.listen=0.0.0.0:80 listeners=PLAINTEXT://127.0.0.1:9092 | http=0.0.0.0:80 | http",
+                "sluice.mqtt.listen=0.0.0.0:1883 sluice.cluster.listen=10.0.0.7:2551"
+                        + " | mqtt=0.0.0.0:1883, cluster=10.0.0.7:2551 | mqtt,cluster",
+                "sluice.mqtt.listen=0.0.0.0:1883 sluice.cluster.listen=10.0.0.7:2551 sluice.security.open=mqtt"
+                        + " | cluster=10.0.0.7:2551 | cluster"
+            })
+    void withoutConsentOneLineNamesThePortsAndBothWaysOut(String settings, String ports, String kinds) {
+        assertThatThrownBy(() -> check(settings, "10.0.0.7"))
+                .isInstanceOf(StartupException.class)
+                .hasMessage("other machines could use " + ports + " without a login: secure the node with"
+                        + " `sluice security init`, or add " + kinds + " to sluice.security.open if this is intended");
     }
 
     private static Exposure check(String text, String ownAddress) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.system.cluster;
 
+import java.util.Map;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -105,6 +106,11 @@ final class Namespaces implements Network {
     @Override
     public String host(int node) {
         return address(node);
+    }
+
+    @Override
+    public Map<String, String> settings(int node) {
+        return Map.of("sluice.security.open", "kafka,http,cluster,mqtt");
     }
 
     @Override
