@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# Three nodes: kubectl create namespace sluice && kubectl apply -n sluice -f kubernetes-api.yaml
+# Three nodes. Create the Secrets as README.md says, and then run kubectl apply -n sluice -f kubernetes-api.yaml
 # This is the chart in deploy/helm/sluice, rendered for the namespace sluice. ManifestsTest writes it with -Dsluice.docs.write=true.
 ---
 apiVersion: networking.k8s.io/v1
@@ -68,8 +68,8 @@ data:
   # The check of the next upgrade or rollback compares with these.
   NODES: "3"
   VOTERS: "3"
-  NETWORK: "tls=false discovery=kubernetes-api clusterDomain=cluster.local baseline=15"
-  SECRETS: ""
+  NETWORK: "tls=true discovery=kubernetes-api clusterDomain=cluster.local baseline=15"
+  SECRETS: "sluice-tls,sluice-admin"
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -164,7 +164,7 @@ metadata:
     app.kubernetes.io/version: "0.1.0"
   annotations:
     # Tells the next upgrade whether it restarts the pods.
-    checksum/pod: "7bf8761effa05929be809beb093d661349bfb6606fd50f44d7ab14ce2de9be20"
+    checksum/pod: "d9e1b48e81bd4ddca0b0c199ed1c5558d7502b1e801889c163f837f4cc989ff6"
 spec:
   serviceName: sluice-nodes
   replicas: 3
@@ -187,6 +187,15 @@ spec:
           sluice.cluster.voters=0,1,2
           sluice.cluster.discovery=kubernetes-api
           sluice.cluster.discovery.selector=app.kubernetes.io/name=sluice,app.kubernetes.io/instance=sluice
+          authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+          inter.broker.listener.name=SASL_SSL
+          sasl.enabled.mechanisms=SCRAM-SHA-512,SCRAM-SHA-256,PLAIN
+          sluice.cluster.tls=true
+          sluice.security.bootstrap.file=/run/sluice/login/first-users
+          ssl.keystore.location=/run/sluice/tls/tls.key,/run/sluice/tls/tls.crt
+          ssl.keystore.type=PEM
+          ssl.truststore.location=/run/sluice/tls/ca.crt
+          ssl.truststore.type=PEM
     spec:
       serviceAccountName: sluice
       automountServiceAccountToken: true
@@ -218,11 +227,13 @@ spec:
             - /bin/sh
             - -ec
             - |
+              /opt/sluice/bin/sluice security login-files /run/sluice/login --admin /run/sluice/admin --ca /run/sluice/tls/ca.crt
               exec /opt/sluice/bin/sluice start --config /etc/sluice/sluice.properties --log-level info \
                 --node "${POD_NAME##*-}" --data /var/lib/sluice/data \
                 --akka "$POD_IP:2551" \
-                --kafka PLAINTEXT://0.0.0.0:9092 --http 0.0.0.0:8080 \
-                -D "advertised.listeners=PLAINTEXT://$POD_NAME.sluice-nodes.sluice.svc.cluster.local:9092"
+                --kafka SASL_SSL://0.0.0.0:9092 --http https://0.0.0.0:8080 \
+                -D "super.users=User:$(cat /run/sluice/admin/username)" \
+                -D "advertised.listeners=SASL_SSL://$POD_NAME.sluice-nodes.sluice.svc.cluster.local:9092"
           env:
             - name: POD_NAME
               valueFrom:
@@ -234,6 +245,11 @@ spec:
                   fieldPath: status.podIP
             - name: SLUICE_JAVA_OPTS
               value: "-Xms512m -Xmx1g -XX:MaxDirectMemorySize=768m"
+            # for commands that run in the pod
+            - name: SLUICE_BOOTSTRAP
+              value: "$(POD_NAME).sluice-nodes.sluice.svc.cluster.local:9092"
+            - name: SLUICE_CLIENT_CONFIG
+              value: /run/sluice/login/client.properties
           ports:
             - name: kafka
               containerPort: 9092
@@ -280,6 +296,14 @@ spec:
             # The JVM needs a writable temporary folder.
             - name: tmp
               mountPath: /tmp
+            - name: tls
+              mountPath: /run/sluice/tls
+              readOnly: true
+            - name: admin
+              mountPath: /run/sluice/admin
+              readOnly: true
+            - name: login
+              mountPath: /run/sluice/login
       volumes:
         - name: pod-settings
           downwardAPI:
@@ -289,6 +313,19 @@ spec:
                   fieldPath: metadata.annotations['sluice.io/settings']
         - name: tmp
           emptyDir: {}
+        - name: tls
+          secret:
+            secretName: "sluice-tls"
+            defaultMode: 288 # 0440
+        - name: admin
+          secret:
+            secretName: "sluice-admin"
+            defaultMode: 288 # 0440
+        # holds the password, which must not reach the machine's disk
+        - name: login
+          emptyDir:
+            medium: Memory
+            sizeLimit: 1Mi
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# Three nodes: kubectl create namespace sluice && kubectl apply -n sluice -f static-seeds.yaml
+# Three nodes. Create the Secrets as README.md says, and then run kubectl apply -n sluice -f static-seeds.yaml
 # This is the chart in deploy/helm/sluice, rendered for the namespace sluice. ManifestsTest writes it with -Dsluice.docs.write=true.
 ---
 apiVersion: networking.k8s.io/v1
@@ -68,8 +68,8 @@ data:
   # The check of the next upgrade or rollback compares with these.
   NODES: "3"
   VOTERS: "3"
-  NETWORK: "tls=false discovery=static clusterDomain=cluster.local baseline=15"
-  SECRETS: ""
+  NETWORK: "tls=true discovery=static clusterDomain=cluster.local baseline=15"
+  SECRETS: "sluice-tls,sluice-admin"
 ---
 # The DNS names of the pods. A node needs the others before it is ready, so names are there as soon as pods are.
 apiVersion: v1
@@ -134,7 +134,7 @@ metadata:
     app.kubernetes.io/version: "0.1.0"
   annotations:
     # Tells the next upgrade whether it restarts the pods.
-    checksum/pod: "64c7277e4d3b8b01507a1af46105ff2b86d052adf57ff0c58c03951cbe6f595d"
+    checksum/pod: "121e7673178c7c051d787722651d677d887e723c1bc5b32f914035489acca0a2"
 spec:
   serviceName: sluice-nodes
   replicas: 3
@@ -156,6 +156,15 @@ spec:
         sluice.io/settings: |
           sluice.cluster.voters=0,1,2
           sluice.cluster.seeds=sluice-0.sluice-nodes.sluice.svc.cluster.local:2551,sluice-1.sluice-nodes.sluice.svc.cluster.local:2551,sluice-2.sluice-nodes.sluice.svc.cluster.local:2551
+          authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+          inter.broker.listener.name=SASL_SSL
+          sasl.enabled.mechanisms=SCRAM-SHA-512,SCRAM-SHA-256,PLAIN
+          sluice.cluster.tls=true
+          sluice.security.bootstrap.file=/run/sluice/login/first-users
+          ssl.keystore.location=/run/sluice/tls/tls.key,/run/sluice/tls/tls.crt
+          ssl.keystore.type=PEM
+          ssl.truststore.location=/run/sluice/tls/ca.crt
+          ssl.truststore.type=PEM
     spec:
       serviceAccountName: sluice
       automountServiceAccountToken: false
@@ -187,11 +196,13 @@ spec:
             - /bin/sh
             - -ec
             - |
+              /opt/sluice/bin/sluice security login-files /run/sluice/login --admin /run/sluice/admin --ca /run/sluice/tls/ca.crt
               exec /opt/sluice/bin/sluice start --config /etc/sluice/sluice.properties --log-level info \
                 --node "${POD_NAME##*-}" --data /var/lib/sluice/data \
                 --akka "$POD_NAME.sluice-nodes.sluice.svc.cluster.local:2551" \
-                --kafka PLAINTEXT://0.0.0.0:9092 --http 0.0.0.0:8080 \
-                -D "advertised.listeners=PLAINTEXT://$POD_NAME.sluice-nodes.sluice.svc.cluster.local:9092"
+                --kafka SASL_SSL://0.0.0.0:9092 --http https://0.0.0.0:8080 \
+                -D "super.users=User:$(cat /run/sluice/admin/username)" \
+                -D "advertised.listeners=SASL_SSL://$POD_NAME.sluice-nodes.sluice.svc.cluster.local:9092"
           env:
             - name: POD_NAME
               valueFrom:
@@ -203,6 +214,11 @@ spec:
                   fieldPath: status.podIP
             - name: SLUICE_JAVA_OPTS
               value: "-Xms512m -Xmx1g -XX:MaxDirectMemorySize=768m"
+            # for commands that run in the pod
+            - name: SLUICE_BOOTSTRAP
+              value: "$(POD_NAME).sluice-nodes.sluice.svc.cluster.local:9092"
+            - name: SLUICE_CLIENT_CONFIG
+              value: /run/sluice/login/client.properties
           ports:
             - name: kafka
               containerPort: 9092
@@ -249,6 +265,14 @@ spec:
             # The JVM needs a writable temporary folder.
             - name: tmp
               mountPath: /tmp
+            - name: tls
+              mountPath: /run/sluice/tls
+              readOnly: true
+            - name: admin
+              mountPath: /run/sluice/admin
+              readOnly: true
+            - name: login
+              mountPath: /run/sluice/login
       volumes:
         - name: pod-settings
           downwardAPI:
@@ -258,6 +282,19 @@ spec:
                   fieldPath: metadata.annotations['sluice.io/settings']
         - name: tmp
           emptyDir: {}
+        - name: tls
+          secret:
+            secretName: "sluice-tls"
+            defaultMode: 288 # 0440
+        - name: admin
+          secret:
+            secretName: "sluice-admin"
+            defaultMode: 288 # 0440
+        # holds the password, which must not reach the machine's disk
+        - name: login
+          emptyDir:
+            medium: Memory
+            sizeLimit: 1Mi
   volumeClaimTemplates:
     - metadata:
         name: data

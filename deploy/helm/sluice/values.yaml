@@ -66,15 +66,20 @@ sql:
   reserve: false
 
 mqtt:
-  # Serves MQTT, also over WebSocket, at port 1883 of the service. A release with tls.secretName has port 8883 with TLS instead.
+  # Serves MQTT, also over WebSocket, at port 1883 of the service. A secured release has port 8883 with TLS instead.
   enabled: false
 
-# With both secrets, clients need TLS and a login, ACLs are enforced, and nodes use TLS among themselves. See docs/guides/security.md.
+# Clients need TLS and a login, ACLs are enforced, and nodes use TLS among themselves. See docs/guides/security.md.
+security:
+  # true turns all of that off, so anybody who reaches the pods can do everything. Only false secures a release that was open.
+  open: null
 tls:
-  # a Secret with tls.crt, tls.key and ca.crt, as cert-manager writes it
+  # A Secret with tls.crt, tls.key and ca.crt, as cert-manager writes it. With "", the chart generates one.
   secretName: ""
+  # further names and addresses for the generated certificate, such as that of a load balancer
+  names: []
 admin:
-  # a Secret with the username and password of the first super user
+  # A Secret with the username and password of the first super user. With "", the chart generates one.
   secretName: ""
 
 # error, warn, info or debug
@@ -89,7 +94,7 @@ service:
 external:
   # "", NodePort or LoadBalancer
   type: ""
-  # The name that clients are told. {node} stands for the number of the pod. With NodePort, "" is the IPv4 address of the pod's machine.
+  # The name that clients are told. {node} stands for the number of the pod. With NodePort, "" is the IPv4 address of the pod's machine, which a generated certificate can't have.
   host: ""
   # With NodePort, pod N has this port plus N. A load balancer has port 9094.
   firstNodePort: 30094

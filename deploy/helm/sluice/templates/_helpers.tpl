@@ -35,11 +35,38 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 
 {{/* Not empty if the release is secured. */}}
 {{- define "sluice.secured" -}}
-{{- $tls := (.Values.tls).secretName -}}
-{{- if ne (empty $tls) (empty (.Values.admin).secretName) -}}
-{{- fail "tls.secretName and admin.secretName: set both or neither" -}}
+{{- if not (.Values.security).open -}}
+true
+{{- else if or (.Values.tls).secretName (.Values.admin).secretName -}}
+{{- fail "security.open: contradicts tls.secretName and admin.secretName. Remove it or them" -}}
 {{- end -}}
-{{- if $tls -}}true{{- end -}}
+{{- end -}}
+
+{{- define "sluice.adminSecret" -}}
+{{- (.Values.admin).secretName | default (print (include "sluice.fullname" .) "-admin") -}}
+{{- end -}}
+
+{{/* A generated certificate never changes, so other names get another Secret. */}}
+{{- define "sluice.tlsSecret" -}}
+{{- with (.Values.tls).secretName -}}
+{{- . -}}
+{{- else -}}
+{{- include "sluice.fullname" . }}-tls-{{ include "sluice.names" . | sha256sum | trunc 8 -}}
+{{- end -}}
+{{- end -}}
+
+{{/* The names and addresses of a generated certificate, with spaces between them. */}}
+{{- define "sluice.names" -}}
+{{- $service := include "sluice.fullname" . -}}
+{{- $long := print $service "." .Release.Namespace -}}
+{{- $names := list (print $long ".svc." .Values.clusterDomain) (print $long ".svc") $long $service (print "*." (include "sluice.podDomain" .)) "localhost" "127.0.0.1" -}}
+{{- with include "sluice.external" . | fromYaml -}}
+{{- $host := .host | required "external.host: the certificate needs the name or address that clients outside use" -}}
+{{- range until (int $.Values.nodes) -}}
+{{- $names = append $names (replace "{node}" (toString .) $host) -}}
+{{- end -}}
+{{- end -}}
+{{- concat $names ((.Values.tls).names | default list) | uniq | join " " -}}
 {{- end -}}
 
 {{/* The name and number of the MQTT port, if there is one. A secured release takes no passwords without TLS. */}}

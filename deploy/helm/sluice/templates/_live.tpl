@@ -8,7 +8,7 @@
 NODES: {{ int .Values.nodes | quote }}
 VOTERS: {{ int .Values.voters | quote }}
 NETWORK: {{ include "sluice.network" (list (include "sluice.properties" .) .Values.clusterDomain) | quote }}
-SECRETS: {{ list (.Values.tls).secretName (.Values.admin).secretName | compact | join "," | quote }}
+SECRETS: "{{ if include "sluice.secured" . }}{{ include "sluice.tlsSecret" . }},{{ include "sluice.adminSecret" . }}{{ end }}"
 {{- end -}}
 
 {{/* What nodes must agree on to reach each other: (list PROPERTIES CLUSTER-DOMAIN). */}}
@@ -31,6 +31,7 @@ The release before this upgrade, as JSON.
   installed  whether Kubernetes has it
   set        its StatefulSet
   before     its record. Without one, the values count as unchanged.
+  secured    whether its nodes use TLS
   joinable   whether its record has the baseline of this chart
 */}}
 {{- define "sluice.live" -}}
@@ -39,5 +40,5 @@ The release before this upgrade, as JSON.
 {{- $data := (include "sluice.lookup" (list . "v1" "ConfigMap" $name) | fromJson).data | default dict -}}
 {{- $before := merge (dict) $data (include "sluice.record" . | fromYaml) -}}
 {{- $joinable := hasSuffix (print " baseline=" (include "sluice.baseline" .)) (get $data "NETWORK") -}}
-{{- dict "installed" (not (empty (or $set $data))) "set" $set "before" $before "joinable" $joinable | toJson -}}
+{{- dict "installed" (not (empty (or $set $data))) "set" $set "before" $before "secured" (toJson (list $data $set) | contains "tls=true") "joinable" $joinable | toJson -}}
 {{- end -}}

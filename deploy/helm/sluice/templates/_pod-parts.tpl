@@ -156,11 +156,11 @@ tolerations:
 {{- if include "sluice.secured" . }}
 - name: tls
   secret:
-    secretName: {{ .Values.tls.secretName | quote }}
+    secretName: {{ include "sluice.tlsSecret" . | quote }}
     defaultMode: 288 # 0440
 - name: admin
   secret:
-    secretName: {{ .Values.admin.secretName | quote }}
+    secretName: {{ include "sluice.adminSecret" . | quote }}
     defaultMode: 288 # 0440
 # holds the password, which must not reach the machine's disk
 - name: login

@@ -47,6 +47,10 @@
 {{- end }}
 
 {{- if $live.installed }}
+  {{- if not (or $live.secured (kindIs "bool" (.Values.security).open) (.Values.tls).secretName (.Values.admin).secretName) }}
+    {{- fail "security.open: the release has no logins, and its clients would be locked out. Set false to secure it (see docs/guides/security.md), or true to leave it open" }}
+  {{- end }}
+
   {{- $needed := dict "tls" (list "tls.crt" "tls.key" "ca.crt") "admin" (list "username" "password") "tier" (list "AWS_ACCESS_KEY_ID" "AWS_SECRET_ACCESS_KEY") }}
   {{- range $value, $keys := $needed }}
     {{- with $secret := (get $.Values $value | default dict).secretName }}

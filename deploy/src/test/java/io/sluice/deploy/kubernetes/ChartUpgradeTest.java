@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.kubernetes;
 
+import io.fabric8.kubernetes.api.model.Secret;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -36,7 +37,8 @@ class ChartUpgradeTest {
             value = {
                 "{} | discovery: kubernetes-api | needs all pods stopped",
                 "{} | clusterDomain: other | needs all pods stopped",
-                "{tls: {secretName: a}, admin: {secretName: b}} | {} | needs all pods stopped",
+                "{} | security: {open: true} | needs all pods stopped",
+                "security: {open: true} | security: {open: false} | needs all pods stopped",
                 "{} | storage: {size: 30Gi} | --cascade=orphan",
                 "{} | storage: {class: fast} | --cascade=orphan",
                 "{} | podSecurityContext: {runAsUser: 5} | the data belongs to user 10001",
@@ -51,6 +53,25 @@ class ChartUpgradeTest {
         live.removeAll(pods);
 
         assertThat(upgrade(after).settings()).isNotEmpty();
+    }
+
+    @Test
+    void anOpenReleaseIsNeitherSecuredNorLeftOpenUnasked() throws Exception {
+        install("security: {open: true}");
+        live.remove(set);
+        live.removeAll(pods);
+
+        assertThatThrownBy(() -> upgrade("{}")).hasMessageContaining("security.open: the release has no logins");
+    }
+
+    @Test
+    void generatedSecretsStayAndNewNamesGetACertificateOfTheSameAuthority() throws Exception {
+        String authority = install("{}").mountedSecret("tls").get("ca.crt");
+
+        assertThat(upgrade("nodes: 5").all(Secret.class)).isEmpty();
+        Release renamed = upgrade("tls: {names: [sluice.example.com]}");
+        assertThat(renamed.all(Secret.class)).hasSize(1);
+        assertThat(renamed.mountedSecret("tls")).containsEntry("ca.crt", authority);
     }
 
     @Test
@@ -132,9 +153,9 @@ class ChartUpgradeTest {
 
     @Test
     void onlyNewNodePortsAreTried() throws Exception {
-        install("external: {type: NodePort}");
+        install("external: {type: NodePort, host: a}");
 
-        Release release = upgrade("{nodes: 4, external: {type: NodePort}}");
+        Release release = upgrade("{nodes: 4, external: {type: NodePort, host: a}}");
 
         assertThat(release.all(Service.class))
                 .filteredOn(service -> service.getMetadata().getAnnotations().containsKey("hook"))
@@ -164,7 +185,7 @@ class ChartUpgradeTest {
                 .endsWith(end);
     }
 
-    private void install(String values) throws IOException {
+    private Release install(String values) throws IOException {
         Release release = Release.of(Chart.render("sluice", values));
         set = release.all(StatefulSet.class).get(0);
         configMap = release.all(ConfigMap.class).get(0);
@@ -184,13 +205,14 @@ class ChartUpgradeTest {
         }
         live.addAll(release.all(HasMetadata.class));
         live.addAll(pods);
+        return release;
     }
 
     private void installEarlierBuild(boolean recorded) throws IOException {
         install("{}");
-        configMap.getData().put("NETWORK", "tls=false discovery=static clusterDomain=cluster.local");
+        configMap.getData().put("NETWORK", "tls=true discovery=static clusterDomain=cluster.local");
         if (!recorded) {
-            configMap.setData(Map.of("sluice.properties", "num.partitions=1"));
+            configMap.setData(Map.of("sluice.properties", "sluice.cluster.tls=true"));
         }
     }
 
@@ -213,7 +235,7 @@ class ChartUpgradeTest {
         ProcessBuilder shell = new ProcessBuilder(
                 "/bin/sh",
                 "-ec",
-                program + script.replace("/opt/sluice/bin/sluice", "sluice").replace("getent", podsRun));
+                program + script.replace("/opt/sluice/bin/sluice security", ":").replace("cat /run/sluice/admin/username", "echo admin").replace("/opt/sluice/bin/sluice", "sluice").replace("getent", podsRun));
         configMap.getData().forEach((key, value) -> shell.environment().put("OLD_" + key, value));
         return new String(shell.start().getInputStream().readAllBytes(), UTF_8);
     }

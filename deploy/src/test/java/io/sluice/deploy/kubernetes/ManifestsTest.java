@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.kubernetes;
 
+import java.io.ByteArrayInputStream;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.Base64;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What is applied to Kubernetes: the chart with several values, and the plain manifests, which are the chart's renderings. */
 class ManifestsTest {
     private static final String SECURED = "tls: {secretName: certificate}\nadmin: {secretName: login}\n";
+    private static final String OPEN = "security: {open: true}\n";
     private static final String EVERYTHING = """
         nodes: 5
         voters: 5
@@ -52,6 +58,8 @@ class ManifestsTest {
                 "{nodes: 1, voters: 1, podDisruptionBudget: false, networkPolicy: false}",
                 "serviceAccount: {create: false, name: theirs}",
                 "tier: {store: 's3://archive', region: eu-west-1, credentialsChain: true}",
+                OPEN,
+                "admin: {secretName: login}",
                 SECURED,
                 SECURED + "external: {type: NodePort}",
                 EVERYTHING
@@ -83,7 +91,7 @@ class ManifestsTest {
                 .containsSequence("--akka", "10.1.2.3:2551")
                 .containsSequence(
                         "-D",
-                        "advertised.listeners=PLAINTEXT://orders-sluice-3.orders-sluice-nodes.sluice.svc.example.internal:9092");
+                        "advertised.listeners=SASL_SSL://orders-sluice-3.orders-sluice-nodes.sluice.svc.example.internal:9092");
     }
 
     @Test
@@ -145,7 +153,7 @@ class ManifestsTest {
             })
     void eachPodAdvertisesItsOwnServiceToClientsOutside(String external, String address, Integer nodePort)
             throws Exception {
-        Release release = Release.of(Chart.render("sluice", "external: " + external));
+        Release release = Release.of(Chart.render("sluice", OPEN + "external: " + external));
 
         release.check();
         assertThat(release.startOf(2)).last().asString().endsWith(":9092,EXTERNAL://" + address);
@@ -158,7 +166,7 @@ class ManifestsTest {
     @ParameterizedTest
     @CsvSource({"false, mqtt, 1883", "true, mqtts, 8883"})
     void mqttHasTlsIfTheReleaseIsSecured(boolean secured, String name, int port) throws Exception {
-        String rendered = Chart.render("sluice", (secured ? SECURED : "") + "mqtt: {enabled: true}");
+        String rendered = Chart.render("sluice", (secured ? "" : OPEN) + "mqtt: {enabled: true}");
         Release release = Release.of(rendered);
 
         release.check();
@@ -196,10 +204,11 @@ class ManifestsTest {
         String reused = """
             {sql: null, mqtt: null, rack: null, external: {type: NodePort, host: null, firstNodePort: null, annotations: null},
              podSecurityContext: null, containerSecurityContext: null, platformAssignsUser: null,
-             checkTimeoutSeconds: null, uncheckedRevision: null}
+             checkTimeoutSeconds: null, uncheckedRevision: null,
+             security: null, tls: {secretName: certificate, names: null}, admin: {secretName: login}}
             """;
 
-        assertThat(Chart.render("sluice", reused)).isEqualTo(Chart.render("sluice", "external: {type: NodePort}"));
+        assertThat(Chart.render("sluice", reused)).isEqualTo(Chart.render("sluice", SECURED + "external: {type: NodePort}"));
     }
 
     @Test
@@ -214,6 +223,30 @@ class ManifestsTest {
                 .containsKey("authorizer.class.name");
         assertThat(release.startOf(0))
                 .contains("SASL_SSL://0.0.0.0:9092", "https://0.0.0.0:8080", "super.users=User:admin;User:o'neil $x");
+    }
+
+    @Test
+    void theGeneratedSecretsServeEveryNameOfTheRelease() throws Exception {
+        Release release = Release.of(Chart.render(
+                "sluice", "{external: {type: LoadBalancer, host: 'k{node}.example.com'}, tls: {names: [192.0.2.7]}}"));
+
+        X509Certificate node = certificate(release.mountedSecret("tls"), "tls.crt");
+
+        node.verify(certificate(release.mountedSecret("tls"), "ca.crt").getPublicKey());
+        assertThat(node.getSubjectAlternativeNames().stream().map(name -> (String) name.get(1)))
+                .contains("sluice.sluice.svc.cluster.local", "*.sluice-nodes.sluice.svc.cluster.local")
+                .contains("k0.example.com", "k2.example.com", "192.0.2.7");
+        assertThat(release.mountedSecret("tls")).as("no pod gets the authority's key").doesNotContainKey("ca.key");
+        assertThat(release.mountedSecret("admin").get("password"))
+                .isNotEqualTo(Release.of(Chart.render("sluice", "{}"))
+                        .mountedSecret("admin")
+                        .get("password"));
+        assertThat(release.startOf(0)).contains("https://0.0.0.0:8080", "super.users=User:admin");
+    }
+
+    private static X509Certificate certificate(Map<String, String> secret, String key) throws Exception {
+        return (X509Certificate) CertificateFactory.getInstance("X.509")
+                .generateCertificate(new ByteArrayInputStream(Base64.getDecoder().decode(secret.get(key))));
     }
 
     @Test
@@ -257,7 +290,8 @@ class ManifestsTest {
                 "external: {type: LoadBalancer, host: example.com} | needs its own name",
                 "resources: {requests: {memory: 6Gi}} | is above the limit",
                 "voters: 2 | voters",
-                "tls: {secretName: only} | set both or neither",
+                "{tls: {secretName: own}, security: {open: true}} | security.open: contradicts",
+                "external: {type: NodePort} | the certificate needs the name",
                 "tier: {store: 's3://archive'} | needs either tier.secretName or tier.credentialsChain",
                 "tier: {store: archive} | store",
                 "discovery: dns | discovery",
@@ -286,11 +320,12 @@ class ManifestsTest {
     @CsvSource({"static-seeds.yaml, static", "kubernetes-api.yaml, kubernetes-api"})
     void thePlainManifestsAreRenderingsOfTheChart(String name, String discovery) throws Exception {
         Path file = Chart.deploy().resolve("kubernetes").resolve(name);
+        String secrets = "tls: {secretName: sluice-tls}\nadmin: {secretName: sluice-admin}\n";
         String rendered = """
             # SPDX-License-Identifier: Apache-2.0
-            # Three nodes: kubectl create namespace sluice && kubectl apply -n sluice -f %s
+            # Three nodes. Create the Secrets as README.md says, and then run kubectl apply -n sluice -f %s
             # This is the chart in deploy/helm/sluice, rendered for the namespace sluice. ManifestsTest writes it with -Dsluice.docs.write=true.
-            """.formatted(name) + plain(Chart.render("sluice", "discovery: " + discovery));
+            """.formatted(name) + plain(Chart.render("sluice", secrets + "discovery: " + discovery));
 
         if (Boolean.getBoolean("sluice.docs.write")) {
             Files.writeString(file, rendered);

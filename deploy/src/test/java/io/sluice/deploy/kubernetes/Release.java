@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.kubernetes;
 
+import io.fabric8.kubernetes.api.model.Secret;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -334,6 +335,18 @@ final class Release {
                         understood.cluster().listen().port(),
                         understood.listeners().get(0).port(),
                         understood.http().orElseThrow().port());
+    }
+
+    /** The data of the release's own Secret that the pods have as this volume. */
+    Map<String, String> mountedSecret(String volume) {
+        return podSpec().getVolumes().stream()
+                .filter(one -> one.getName().equals(volume))
+                .flatMap(one -> all(Secret.class).stream()
+                        .filter(secret ->
+                                secret.getMetadata().getName().equals(one.getSecret().getSecretName())))
+                .findFirst()
+                .orElseThrow()
+                .getData();
     }
 
     PodSpec podSpec() {
