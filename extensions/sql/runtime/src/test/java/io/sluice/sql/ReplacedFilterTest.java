@@ -2,6 +2,7 @@
 package io.sluice.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,16 +15,17 @@ class ReplacedFilterTest {
         "WHERE n > 1, WHERE n > 2, true",
         "WHERE n > 1, WHERE n>1, false"
     })
-    void aNewFilterOfATableWarnsOfTheRowsSoFar(String before, String after, boolean warns) {
+    void aNewFilterOfATableIsRefused(String before, String after, boolean isRefused) {
         Planning planning = new Planning(Limits.DEFAULT);
 
-        planning.run("""
+        Throwable refusal = catchThrowable(() -> planning.run("""
                 CREATE TABLE t (k STRING PRIMARY KEY, n INT) WITH (kafka_topic = 't1', value_format = 'JSON');
                 CREATE TABLE o AS SELECT * FROM t %s;
                 CREATE OR REPLACE TABLE o AS SELECT * FROM t %s;
-                """.formatted(before, after));
+                """.formatted(before, after)));
 
-        assertThat(planning.warnings().toString().contains("only to later changes"))
-                .isEqualTo(warns);
+        assertThat(refusal != null && refusal.getMessage().contains("WHERE or HAVING over a table"))
+                .as("%s", refusal)
+                .isEqualTo(isRefused);
     }
 }

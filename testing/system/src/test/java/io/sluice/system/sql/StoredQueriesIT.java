@@ -182,22 +182,18 @@ class StoredQueriesIT {
     }
 
     @Test
-    void aFilterOfATableCanBeRemovedAndAddedAgain() {
+    void aFilteredTableCanBeReplaced() {
         // Given
         node.awaitRows("SELECT * FROM table_filter", "[cat,7] [dan,4]");
-        String replace = """
-                CREATE OR REPLACE TABLE table_filter AS SELECT id, balance FROM accounts %s;
-                INSERT INTO accounts (ROWTIME, id, bank, balance) VALUES (%d, 'dan', 'north', 4);
-                """;
-        String changes = "SELECT ROWTIME FROM table_filter_changes WHERE id = 'dan'";
-        node.run(replace.formatted("", 12_000));
-        node.awaitRows(changes, "[1000] [12000]");
 
         // When
-        node.run(replace.formatted("WHERE balance < 10", 13_000));
+        node.run("""
+                CREATE OR REPLACE TABLE table_filter AS SELECT id, balance FROM accounts WHERE balance < 10;
+                INSERT INTO accounts (ROWTIME, id, bank, balance) VALUES (12000, 'dan', 'north', 4);
+                """);
 
         // Then
-        node.awaitRows(changes, "[1000] [12000] [13000]");
+        node.awaitRows("SELECT ROWTIME FROM table_filter_changes WHERE id = 'dan'", "[1000] [12000]");
     }
 
     @Test

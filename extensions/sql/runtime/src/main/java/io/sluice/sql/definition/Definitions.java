@@ -109,13 +109,6 @@ public final class Definitions {
         old.ifPresent(source ->
                 Replacement.checkSink(writable(source), sink, ids(query -> query.reads(source) && !query.paused())));
         replaced.ifPresent(query -> Replacement.check(query.plan(), plan));
-        if (replaced.isPresent()
-                && Replacement.changesFilterOfTable(replaced.get().plan(), plan)) {
-            context.warnings()
-                    .accept(
-                            "The new filter applies only to later changes. A row that " + sink.name()
-                                    + " has now may stay, even after its source deletes it. Create the table again to filter all rows");
-        }
         long number = replaced.map(PersistentQuery::number).orElse(catalog.nextNumber());
         String id = replaced.map(PersistentQuery::id)
                 .orElse((sink.isTable() ? "CTAS_" : "CSAS_")

@@ -108,6 +108,9 @@ final class Replacement {
         if (before.stream().allMatch(Replacement::isStateless)) {
             return;
         }
+        require(
+                filtersOfTables(old).equals(filtersOfTables(next)),
+                "WHERE or HAVING over a table, because its rows so far have passed the old one");
         for (int i = 0; i < before.size(); i++) {
             if (before.get(i) instanceof Step.Aggregate aggregate) {
                 require(
@@ -126,11 +129,6 @@ final class Replacement {
             checkOperands(before.get(i), after.get(i));
             checkStoredRows(before.get(i), after.get(i));
         }
-    }
-
-    /** A filter writes a deletion only if the stored row passes it, and that row was judged by the old one. */
-    static boolean changesFilterOfTable(Plan old, Plan next) {
-        return !filtersOfTables(old).equals(filtersOfTables(next));
     }
 
     private static List<Expression> filtersOfTables(Plan plan) {
