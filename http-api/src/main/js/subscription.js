@@ -28,7 +28,7 @@ export class Subscription {
   /** @type {Positions} */ #delivered = {};
   /** @type {Positions} */ #uncommitted = {};
   /** @type {Positions} */ #toCommit = {};
-  #commits = []; #committing; #commitsItself;
+  #commits = []; #committing; #commitsItself; #inHand;
 
   /**
    * @param {Nodes} url
@@ -78,6 +78,7 @@ export class Subscription {
    */
   commit(positions = this.#uncommitted) {
     if (positions === this.#uncommitted) this.#uncommitted = {};
+    this.#inHand = undefined;
     if (!Object.keys(positions).length) return Promise.resolve();
     const done = new Promise((resolve, reject) => this.#commits.push({ resolve, reject }));
     done.catch((error) => this.#link.tell(error));
@@ -100,6 +101,7 @@ export class Subscription {
 
   next() {
     if (this.#left < 1 || this.#options.signal?.aborted) this.close();
+    this.#inHand = undefined;
     this.#commitTaken();
     for (;;) {
       const removal = this.#queue[0]?.removals?.pop();
@@ -113,6 +115,7 @@ export class Subscription {
       if (entry.record) {
         this.#left--;
         this.#taken(entry.bytes);
+        this.#inHand = entry.record;
         return Promise.resolve({ value: entry.record, done: false });
       }
     }
@@ -125,7 +128,11 @@ export class Subscription {
     return new Promise((resolve, reject) => this.#waiting.push({ resolve, reject }));
   }
 
+  /** A loop that throws calls this just as one that breaks, so its record does not count as done. */
   return(value) {
+    const { topic, partition, offset } = this.#inHand ?? {};
+    const taken = this.#uncommitted[topic];
+    if (taken?.[partition] > offset) taken[partition] = offset;
     this.close();
     return Promise.resolve({ value, done: true });
   }
@@ -160,7 +167,7 @@ export class Subscription {
     }
   }
 
-  /** With `commit: 'auto'`, a record is done with when the loop asks for the next one, or ends. */
+  /** With `commit: 'auto'`, a record is done with when the loop asks for the next one, or at `close`. */
   #commitTaken(last = false) {
     if (this.#commitsItself && this.#running && !this.#over && (last || !this.#committing)) this.commit();
   }

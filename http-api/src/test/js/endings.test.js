@@ -145,6 +145,18 @@ for (const ending of [...Object.keys(BY_PROGRAM), ...Object.keys(BY_NODE)]) {
   });
 }
 
+test("commit: 'auto' does not commit the record at which the loop throws", async (t) => {
+  const { node, reader } = start(t, READERS.subscribe.open, { from: { group: 'readers', commit: 'auto' } });
+  await node.accept();
+  node.records(RECORDS);
+
+  await assert.rejects(async () => {
+    for await (const { offset } of reader) assert.equal(offset, 0);
+  });
+
+  assert.equal(node.socket.sent.filter(({ type }) => type === 'commit').at(-1).positions.orders[0], 1);
+});
+
 test("commit: 'auto' commits only the records that the loop has taken", async (t) => {
   const { node, reader } = start(t, READERS.subscribe.open, { from: { group: 'readers', commit: 'auto' } });
   await node.accept();
