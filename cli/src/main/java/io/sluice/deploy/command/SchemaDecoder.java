@@ -87,7 +87,7 @@ final class SchemaDecoder {
         ByteBuffer header = last == null || last.value() == null ? null : ByteBuffer.wrap(last.value());
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         try (JsonGenerator json = Json.MAPPER.createGenerator(text)) {
-            RegisteredSchema schema = schemas.get(WireFormat.id(data, header));
+            RegisteredSchema schema = schemas.get(record.topic(), WireFormat.id(data, header));
             WireFormat.Payload payload = WireFormat.payload(data, header, schema);
             payload.codec().decode(payload.bytes(), json);
             json.flush();

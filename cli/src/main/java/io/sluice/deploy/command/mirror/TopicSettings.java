@@ -169,6 +169,6 @@ record TopicSettings(Topic source, Topic copy) {
 
     /** These name brokers of the source, or its registry. */
     private static boolean isLocal(String key) {
-        return key.endsWith(".throttled.replicas") || key.equals(SCHEMAS_OWNER);
+        return key.endsWith(".throttled.replicas") || key.startsWith("sluice.schemas.");
     }
 }

@@ -45,13 +45,22 @@ public final class RemoteSchemas {
     }
 
     public RegisteredSchema get(SchemaId id) {
+        return get(id, () -> client.find(id));
+    }
+
+    /** For an id from a record of this topic. */
+    public RegisteredSchema get(String topic, SchemaId id) {
+        return get(id, () -> client.findFor(topic, id));
+    }
+
+    private RegisteredSchema get(SchemaId id, Supplier<Optional<RegisteredSchema>> lookup) {
         if (misses.size() >= MISSES_MAX || System.nanoTime() - missesSince > MISS_LIFETIME.toNanos()) {
             misses.clear();
             missesSince = System.nanoTime();
         }
         if (!misses.containsKey(id)) {
             try {
-                return ask(() -> client.find(id)).orElseThrow(() -> new SchemaException("No schema has the " + id));
+                return ask(lookup).orElseThrow(() -> new SchemaException("No schema has the " + id));
             } catch (SchemaException miss) {
                 misses.put(id, miss);
             }
@@ -75,7 +84,7 @@ public final class RemoteSchemas {
             try {
                 return request.get();
             } catch (RegistryClientException e) {
-                if (e.code() == FORBIDDEN) {
+                if (e.code() == FORBIDDEN || e.code() == RegistryClientException.FOREIGN_ID) {
                     throw new SchemaException(e.getMessage());
                 } else if (!first && (!e.isRetriable() || System.nanoTime() - deadline > 0)) {
                     throw CommandFailure.failed("cannot get a schema: " + e.getMessage(), e);

@@ -3,6 +3,7 @@ package io.sluice.registry;
 
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.InternalTopic;
+import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.ServiceContext;
 import io.sluice.log.tier.ObjectStore;
@@ -17,12 +18,14 @@ import io.sluice.registry.store.SchemasTopic;
 import io.sluice.registry.validation.SchemaValidation;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The schema registry on one node. Until it is used, it has no thread and no subscription. */
 public record Registry(
         ImageFollower follower,
         NodeSchemas schemas,
+        Supplier<MetadataImage> metadata,
         Changes changes,
         RegistryLimits limits,
         SchemasBackup backup,
@@ -44,6 +47,7 @@ public record Registry(
             return new Registry(
                     follower,
                     schemas,
+                    node::metadata,
                     changes,
                     limits,
                     new SchemasBackup(node, context, follower),

@@ -217,6 +217,32 @@ class TwoDataCentresIT {
 
     @Test
     @Order(7)
+    void aCopyIsNotDecodedWithTheSchemaThatHasItsIdHere() throws Exception {
+        String schema = "{\"type\":\"record\",\"name\":\"R\",\"fields\":[{\"name\":\"%s\",\"type\":\"int\"}]}";
+        eastNode.send("POST", "/subjects/typed-value/versions", Map.of("schema", schema.formatted("debit")))
+                .ok();
+        westNode.send("POST", "/subjects/other-value/versions", Map.of("schema", schema.formatted("credit")))
+                .ok();
+        east.create("typed", 1, Map.of());
+        eastNode.send("POST", "/v1/topics/typed/records?body=values&value=schema", "[{\"debit\":7}]")
+                .ok();
+
+        LoadedCli.run(create("typed", "typed"));
+
+        await().until(() -> west.read("typed.typed").size() == 1);
+        assertThat(westNode.get("/v1/topics/typed.typed/partitions/0/records?value=schema")
+                        .body())
+                .contains("another cluster's registry")
+                .doesNotContain("credit");
+        Command.Result consumed = LoadedCli.tryRun(ConnectNode.command("consume")
+                .with("typed.typed", "--value", "schema")
+                .with("--bootstrap", westNode.bootstrap()));
+        assertThat(consumed.errors()).contains("another cluster's registry");
+        LoadedCli.run(mirror("delete", "typed", "--yes"));
+    }
+
+    @Test
+    @Order(8)
     void forceFollowsAGroupThatWasRewoundInALostCluster() throws Exception {
         assertTheNodeShowsTheAge();
         await().until(() -> west.offsets("billing").containsKey(new TopicPartition("east.orders", 0)));

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -39,10 +40,15 @@ public final class RegistryClient implements SchemaLookup {
     /** A 404 without one of these codes comes from a wrong address, and says nothing about the schema. */
     private static final Set<Integer> UNKNOWN = Set.of(40401, 40402, 40403);
 
+    private static final int USES_MAX = 100_000;
+
+    private record Use(String topic, SchemaId id) {}
+
     private final HttpClient http;
     private final String base;
     private final Optional<String> authorization;
     private final SchemaCache cache = new SchemaCache();
+    private final Set<Use> allowed = ConcurrentHashMap.newKeySet();
 
     /** @param authorization the value of the header {@code Authorization} */
     public RegistryClient(HttpClient http, URI base, Optional<String> authorization) {
@@ -59,6 +65,21 @@ public final class RegistryClient implements SchemaLookup {
             return Optional.empty();
         }
         return cache.get(id).or(() -> get(path(id)).map(json -> parse(id, json)));
+    }
+
+    /** Asks once for each topic and id. The registry's refusal has the code {@link RegistryClientException#FOREIGN_ID}. */
+    @Override
+    public Optional<RegisteredSchema> findFor(String topic, SchemaId id) {
+        Use use = new Use(topic, id);
+        if (topic == null || !(id instanceof SchemaId.Numeric numeric) || numeric.id() < 0 || allowed.contains(use)) {
+            return find(id);
+        } else if (allowed.size() >= USES_MAX) {
+            allowed.clear();
+        }
+        return get(path(id) + "?topic=" + URLEncoder.encode(topic, UTF_8)).map(json -> {
+            allowed.add(use);
+            return cache.get(id).orElseGet(() -> parse(id, json));
+        });
     }
 
     /** Asks the registry each time. */

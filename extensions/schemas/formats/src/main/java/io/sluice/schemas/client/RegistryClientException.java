@@ -3,6 +3,8 @@ package io.sluice.schemas.client;
 
 /** The registry refused a request or did not answer. Unlike a {@code SchemaException}, this is no fault of a record. */
 public final class RegistryClientException extends RuntimeException {
+    public static final int FOREIGN_ID = 42205;
+
     private final int code;
     private final boolean retriable;
 

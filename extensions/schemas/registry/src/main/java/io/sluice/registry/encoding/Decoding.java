@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -36,6 +37,8 @@ final class Decoding {
 
     private final SchemaEncoding encoding;
     private final Map<Side, TopicSchemas> sides = new EnumMap<>(Side.class);
+    private final BooleanSupplier obstacleHolds;
+    private final Optional<String> obstacle;
     private final int maxBytes;
     private final JsonOutput json = new JsonOutput();
     private final List<Record> done = new ArrayList<>();
@@ -46,6 +49,8 @@ final class Decoding {
 
     Decoding(SchemaEncoding encoding, String topic, boolean keys, boolean values, int maxBytes) {
         this.encoding = encoding;
+        this.obstacleHolds = encoding.unchanged();
+        this.obstacle = encoding.obstacle(topic);
         this.maxBytes = maxBytes;
         if (keys) {
             sides.put(Side.KEY, encoding.of(topic, Side.KEY));
@@ -94,9 +99,13 @@ final class Decoding {
         }
         try {
             ByteBuffer header = idHeader(record, side);
+            SchemaId id = WireFormat.id(data, header);
+            if (id instanceof SchemaId.Numeric && obstacle.isPresent()) {
+                isCurrent = obstacleHolds;
+                return failed(data, obstacle.get());
+            }
             RegisteredSchema schema = schemas.find(
-                    WireFormat.id(data, header),
-                    found -> WireFormat.payload(data, header, found).codec());
+                    id, found -> WireFormat.payload(data, header, found).codec());
             return new Field(
                     json.of(WireFormat.payload(data, header, schema)),
                     new DecodedHeaders.Outcome(schema.id(), null, false));

@@ -10,10 +10,12 @@ import io.sluice.http.record.SchemaEncoder;
 import io.sluice.http.record.Side;
 import io.sluice.log.batch.Record;
 import io.sluice.registry.store.NodeSchemas;
+import io.sluice.registry.store.SchemaOrigin;
 import io.sluice.schemas.SchemaLimits;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -70,6 +72,10 @@ public final class SchemaEncoding implements SchemaCodec {
                 node.metadata().topic(topic).map(TopicInfo::configs).orElse(Map.of());
         return new TopicSchemas(
                 schemas, topic, side, configs, node.settings().security().authorizes());
+    }
+
+    Optional<String> obstacle(String topic) {
+        return SchemaOrigin.obstacle(node.metadata(), topic);
     }
 
     /** Holds until the registry or a setting of a topic may have changed. */

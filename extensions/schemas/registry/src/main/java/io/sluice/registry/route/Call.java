@@ -15,9 +15,11 @@ import io.sluice.registry.change.Change;
 import io.sluice.registry.change.Changes;
 import io.sluice.registry.store.RegistryImage;
 import io.sluice.registry.store.RegistryLimits;
+import io.sluice.registry.store.SchemaOrigin;
 import io.sluice.registry.store.Setting;
 import io.sluice.registry.store.Version;
 import io.sluice.registry.subject.RegistryError;
+import io.sluice.registry.subject.RegistryException;
 import io.sluice.registry.subject.SubjectConfig;
 import io.sluice.schemas.Json;
 import io.sluice.schemas.lookup.SchemaType;
@@ -79,6 +81,18 @@ final class Call {
             throw RegistryError.INVALID_SUBJECT.because("The subject %s has a control character.", subject);
         }
         return subject;
+    }
+
+    /** Readers name their topic in {@code topic}, or in {@code subject} as Confluent's do. */
+    void requireOwnIds() {
+        String topic = parameter("topic").isEmpty()
+                ? parameter("subject").replaceFirst("^(?::\\.:)?(.*)-(?:key|value)$|.*", "$1")
+                : parameter("topic");
+        SchemaOrigin.obstacle(registry.metadata().get(), topic)
+                .filter(reason -> rights.maySee(topic + "-value"))
+                .ifPresent(reason -> {
+                    throw new RegistryException(RegistryError.NOT_PERMITTED, reason + ".");
+                });
     }
 
     /** -1 for the latest. */

@@ -79,6 +79,9 @@ record SchemaRoutes(Dispatch dispatch) implements Routes {
         call.checked(call.parameter("subject").replaceFirst("^:\\.:", ""));
         String id = call.exchange.path("id");
         String guid = call.exchange.path("guid");
+        if (id != null) {
+            call.requireOwnIds();
+        }
         List<Version> versions;
         try {
             versions = call.image.versionsWith(

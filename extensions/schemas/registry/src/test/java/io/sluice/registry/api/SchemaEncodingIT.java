@@ -155,6 +155,26 @@ class SchemaEncodingIT {
     }
 
     @Test
+    void theIdsOfAnotherRegistryAreNotDecoded() throws Exception {
+        writeValues(List.of(PEN));
+        String origin = "{'configs':{'sluice.schemas.origin':'%s'}}";
+        String schema = "/schemas/ids/" + id;
+
+        node.send("PATCH", "/v1/topics/" + topic, "json", origin.formatted("elsewhere"), 200);
+
+        assertThat(page("value=schema").at("/records/0/valueError").asText()).contains("another cluster's registry");
+        for (String query : List.of("?topic=" + topic, "?subject=" + topic + "-value")) {
+            assertThat(node.send("GET", schema + query, "json", "", 422)).contains("sluice.schemas.origin=local");
+        }
+        assertThat(node.get(schema)).contains("Order");
+
+        node.send("PATCH", "/v1/topics/" + topic, "json", origin.formatted("local"), 200);
+
+        assertThat(each(page("value=schema"), "value")).containsExactly(PEN);
+        assertThat(node.get(schema + "?topic=" + topic)).contains("Order");
+    }
+
+    @Test
     void aGrantSeesDecodedValuesAndPassesNoOthers() throws Exception {
         write(
                 "value=schema",

@@ -23,11 +23,20 @@ public final class NodeRegistry implements Registry {
         this.connect = connect;
     }
 
-    /** Any producer can write an id that the owner may not read, and that must cost only its record. */
     @Override
     public Optional<RegisteredSchema> find(SchemaId id) {
+        return unlessDenied(() -> client().find(id));
+    }
+
+    @Override
+    public Optional<RegisteredSchema> findFor(String topic, SchemaId id) {
+        return unlessDenied(() -> client().findFor(topic, id));
+    }
+
+    /** Any producer can write an id that the owner may not read, and that must cost only its record. */
+    private static Optional<RegisteredSchema> unlessDenied(Supplier<Optional<RegisteredSchema>> lookup) {
         try {
-            return client().find(id);
+            return lookup.get();
         } catch (RegistryClientException e) {
             if (e.code() == DENIED) {
                 return Optional.empty();

@@ -51,8 +51,8 @@ public final class Printing {
                                 Instant.ofEpochMilli(record.timestamp()),
                                 place.partition(),
                                 place.offset(),
-                                text(record.key(), environment),
-                                text(record.value(), environment)
+                                text(source, record.key(), environment),
+                                text(source, record.value(), environment)
                             };
                             context()
                                     .forward(new Record<>(
@@ -65,12 +65,12 @@ public final class Printing {
     }
 
     /** JSON for data with a known schema, text if it is text, and otherwise hexadecimal digits. */
-    private static String text(byte[] data, Environment environment) {
+    private static String text(String source, byte[] data, Environment environment) {
         return data == null
                 ? null
                 : environment
                         .formats()
-                        .decode(data)
+                        .decode(source, data)
                         .or(() -> plain(data))
                         .orElseGet(() -> "0x" + HexFormat.of().formatHex(data));
     }

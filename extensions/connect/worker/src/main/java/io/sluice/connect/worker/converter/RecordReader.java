@@ -35,8 +35,8 @@ final class RecordReader {
         this.registry = registry;
     }
 
-    SchemaAndValue read(ByteBuffer data, ByteBuffer header) {
-        RegisteredSchema registered = registry.find(WireFormat.id(data, header));
+    SchemaAndValue read(String topic, ByteBuffer data, ByteBuffer header) {
+        RegisteredSchema registered = registry.find(topic, WireFormat.id(data, header));
         WireFormat.Payload payload = WireFormat.payload(data, header, registered);
         if (cachedTypes > CACHED_TYPES_MAX) {
             translations.clear();

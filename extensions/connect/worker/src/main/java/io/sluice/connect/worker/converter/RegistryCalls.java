@@ -38,8 +38,8 @@ final class RegistryCalls {
         this.timeout = timeout;
     }
 
-    RegisteredSchema find(SchemaId id) {
-        return call(registry -> registry.find(id), REFUSED_ID)
+    RegisteredSchema find(String topic, SchemaId id) {
+        return call(registry -> registry.findFor(topic, id), REFUSED_ID)
                 .orElseThrow(() -> new DataException("The registry has no schema with the " + id));
     }
 

@@ -78,7 +78,7 @@ public sealed class SchemaConverter implements Converter permits ConfluentConver
         String name = settings.isKey() ? WireFormat.KEY_HEADER : WireFormat.VALUE_HEADER;
         Header header = headers == null ? null : headers.lastHeader(name);
         ByteBuffer id = header == null ? null : Utils.wrapNullable(header.value());
-        return convert("read from", topic, () -> reader.read(ByteBuffer.wrap(data), id));
+        return convert("read from", topic, () -> reader.read(topic, ByteBuffer.wrap(data), id));
     }
 
     /** Avro looks for its extensions in the thread's class loader, where a plugin may have another Avro. */

@@ -50,6 +50,14 @@ final class Clusters implements AutoCloseable {
         }
     }
 
+    SchemaOrigins schemaOrigins() {
+        return new SchemaOrigins(source, target);
+    }
+
+    String copyOf(String topic) {
+        return names.formatRemoteTopic(alias, topic);
+    }
+
     /** Of the topics that exist in both clusters, by their names in the source. Empty without an answer. */
     Optional<Map<String, TopicIds>> ids(Collection<TopicPartition> partitions) throws InterruptedException {
         var options = new ListTopicsOptions().listInternal(true).timeoutMs(TIMEOUT_MS);
@@ -59,7 +67,7 @@ final class Clusters implements AutoCloseable {
         try {
             for (TopicPartition partition : partitions) {
                 TopicListing original = originals.get().get(partition.topic());
-                TopicListing copy = copies.get().get(names.formatRemoteTopic(alias, partition.topic()));
+                TopicListing copy = copies.get().get(copyOf(partition.topic()));
                 if (original != null && copy != null) {
                     ids.put(partition.topic(), new TopicIds(original.topicId(), copy.topicId()));
                 }

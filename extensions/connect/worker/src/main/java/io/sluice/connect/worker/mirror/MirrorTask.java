@@ -31,6 +31,7 @@ import org.slf4j.LoggerFactory;
 public final class MirrorTask extends SourceTask {
     private static final Logger LOG = LoggerFactory.getLogger(MirrorTask.class);
     private static final String PARTITIONS = "task.assigned.partitions";
+    private static final TopicPartition SCHEMAS = new TopicPartition(SchemaOrigins.SCHEMAS_TOPIC, 0);
     private static final Duration CHECK_INTERVAL_MIN = Duration.ofSeconds(1);
 
     /** A distant or large source is asked less often, so that the regular checks take a hundredth of the time. */
@@ -46,6 +47,8 @@ public final class MirrorTask extends SourceTask {
 
     /** Null unless the connector belongs to a mirror. */
     private Clusters clusters;
+
+    private SchemaOrigins origins;
 
     /** Null while there is no partition to copy. */
     private volatile MirrorSourceTask reader;
@@ -82,6 +85,9 @@ public final class MirrorTask extends SourceTask {
         }
         if (reader == null) {
             TimeUnit.NANOSECONDS.sleep(CHECK_INTERVAL_MIN.toNanos());
+        }
+        if (records != null) {
+            origins.markFor(records);
         }
         explainGaps(runs);
         runs.forEach(run -> run.advance(positions.get(run.partition()), records));
@@ -132,7 +138,7 @@ public final class MirrorTask extends SourceTask {
         return !ids.equals(before);
     }
 
-    private void reopen() {
+    private void reopen() throws InterruptedException {
         if (reader != null
                 && !settings.getOrDefault("transaction.boundary", "poll").equalsIgnoreCase("poll")) {
             // The stored positions lack the open transaction, whose records would be copied twice. Failing aborts it.
@@ -160,6 +166,11 @@ public final class MirrorTask extends SourceTask {
             }
         }
         positions.keySet().removeIf(partition -> replaced.contains(partition.topic()));
+        origins = clusters.schemaOrigins();
+        if (positions.containsKey(SCHEMAS)) {
+            // The registry needs its mark even while no schema changes.
+            origins.mark(SCHEMAS.topic(), clusters.copyOf(SCHEMAS.topic()));
+        }
         if (!positions.isEmpty()) {
             Map<String, String> ofReader = new HashMap<>(settings);
             ofReader.put(

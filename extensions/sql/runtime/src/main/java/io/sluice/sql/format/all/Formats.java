@@ -4,6 +4,7 @@ package io.sluice.sql.format.all;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.sluice.schemas.Json;
 import io.sluice.schemas.SchemaException;
+import io.sluice.schemas.client.RegistryClientException;
 import io.sluice.schemas.lookup.RegisteredSchema;
 import io.sluice.schemas.lookup.WireFormat;
 import io.sluice.sql.Limits;
@@ -48,11 +49,11 @@ public final class Formats {
     }
 
     /** As JSON, if the data begins with the id of a known schema and fits it. */
-    public Optional<String> decode(byte[] data) {
+    public Optional<String> decode(String topic, byte[] data) {
         ByteBuffer buffer = ByteBuffer.wrap(data);
         StringWriter text = new StringWriter();
         try (JsonGenerator json = Json.MAPPER.createGenerator(text)) {
-            Optional<RegisteredSchema> schema = registry.find(WireFormat.id(buffer, null));
+            Optional<RegisteredSchema> schema = registry.findFor(topic, WireFormat.id(buffer, null));
             if (schema.isEmpty()) {
                 return Optional.empty();
             }
@@ -60,6 +61,11 @@ public final class Formats {
             payload.codec().decode(payload.bytes(), json);
         } catch (SchemaException | IOException other) {
             return Optional.empty();
+        } catch (RegistryClientException e) {
+            if (e.code() == RegistryClientException.FOREIGN_ID) {
+                return Optional.empty();
+            }
+            throw e;
         }
         return Optional.of(text.toString());
     }

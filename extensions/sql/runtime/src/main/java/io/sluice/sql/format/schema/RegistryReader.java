@@ -69,7 +69,8 @@ final class RegistryReader implements RowReader {
         Known known = byLastUse.get(id);
         if (known == null) {
             known = new Known(
-                    registry.find(id).orElseThrow(() -> new RowException("The registry has no schema with the " + id)),
+                    registry.findFor(layout.topic(), id)
+                            .orElseThrow(() -> new RowException("The registry has no schema with the " + id)),
                     new HashMap<>());
             if (byLastUse.size() == SCHEMAS_MAX) {
                 byLastUse.remove(byLastUse.keySet().iterator().next());
