@@ -13,6 +13,7 @@ import java.util.TreeSet;
 record StoredSettings(Map<String, String> values) {
     static final String ALL_TABLES = "sluice.all.tables";
 
+    private static final String DEFAULTS = "sluice.defaults";
     private static final String USER = "sluice.user";
     private static final String ENCRYPTED = "${sluice:";
 
@@ -26,6 +27,10 @@ record StoredSettings(Map<String, String> values) {
         Map<String, String> wanted = new HashMap<>(given);
         // The first run has added these.
         wanted.putIfAbsent(USER, values.get(USER));
+        wanted.put(DEFAULTS, values.get(DEFAULTS));
+        for (String name : values.getOrDefault(DEFAULTS, "").split(",", -1)) {
+            wanted.putIfAbsent(name, values.get(name));
+        }
         if (values.containsKey(ALL_TABLES) && !given.containsKey(AddedTables.LIST)) {
             wanted.put(AddedTables.LIST, values.get(AddedTables.LIST));
             wanted.putIfAbsent(ALL_TABLES, "true");

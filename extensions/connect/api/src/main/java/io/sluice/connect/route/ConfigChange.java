@@ -26,10 +26,20 @@ record ConfigChange(Security security, WorkerCalls worker, String connector) {
     /** The worker answers 409 until it has applied an earlier change. It takes the next request after that. */
     private static final int ATTEMPTS = 5;
 
-    /** For settings that replace all others. A connector that exists keeps its user, unless they name one. */
-    CompletionStage<Map<String, String>> replace(Map<String, String> given) {
+    /**
+     * For settings that replace all others. A connector that exists keeps its user, unless they name one.
+     *
+     * @param bringsOffsets whether a new connector continues the records of another one, whose form it must keep
+     */
+    CompletionStage<Map<String, String>> replace(Map<String, String> given, boolean bringsOffsets) {
         LoginSettings.requireAllowed(given);
-        return stored(ATTEMPTS).thenCompose(stored -> prepare(given, given, stored));
+        return stored(ATTEMPTS).thenCompose(stored -> {
+            Map<String, String> all = new LinkedHashMap<>(given);
+            if (stored.isEmpty() ? !bringsOffsets : stored.containsKey(LosslessSettings.ADDED)) {
+                all.putAll(LosslessSettings.of(given));
+            }
+            return prepare(all, all, stored);
+        });
     }
 
     /** For settings that change the stored ones, where null removes one. */

@@ -22,13 +22,20 @@ record ConfigRequests(Node node) {
         // Connect trims the name in the same way.
         String name = body.path("name").asText("").trim();
         Map<String, String> given = ConnectJson.settings(body.path("config"));
-        return send(worker, name, given, change(worker, name).replace(given), settings -> body.set("config", settings));
+        // Connect takes offsets only for a stopped connector.
+        boolean bringsOffsets = body.path("initial_state").asText().equalsIgnoreCase("STOPPED");
+        return send(
+                worker,
+                name,
+                given,
+                change(worker, name).replace(given, bringsOffsets),
+                settings -> body.set("config", settings));
     }
 
     CompletionStage<Answer> put(WorkerCalls worker, ByteString bytes) {
         String name = worker.exchange().path("connector");
         Map<String, String> given = ConnectJson.settings(parse(worker, bytes));
-        return send(worker, name, given, change(worker, name).replace(given), settings -> settings);
+        return send(worker, name, given, change(worker, name).replace(given, false), settings -> settings);
     }
 
     CompletionStage<Answer> patch(WorkerCalls worker, ByteString bytes) {
@@ -40,7 +47,7 @@ record ConfigRequests(Node node) {
     CompletionStage<Answer> validate(WorkerCalls worker, ByteString bytes) {
         Map<String, String> given = ConnectJson.settings(parse(worker, bytes));
         return change(worker, Objects.requireNonNullElse(given.get("name"), ""))
-                .replace(given)
+                .replace(given, false)
                 .thenCompose(sent -> worker.sameWith(Json.MAPPER.valueToTree(sent))
                         .thenApply(answer -> {
                             ResponseFilter.hideValidated(answer.body(), sent);
