@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Installs the servers that the tests of connectors and of S3 start: mysql, mongodb and seaweedfs from conda-forge, opensearch from Maven.
+# Installs the servers that the tests of connectors and of S3 start: mysql, mongodb, postgres18 and seaweedfs from conda-forge, opensearch from Maven.
 # Usage: testing/system/install-servers.sh NAME...     They go to testing/system/target/clients.
-# Needs micromamba and Maven. install-clients.sh installs PostgreSQL.
+# Needs micromamba and Maven. install-clients.sh installs Debian's PostgreSQL.
 # shellcheck disable=SC2317 # servers are installed by name
 set -euo pipefail
 case " $* " in *" -h "* | *" --help "* | "  ") exec sed -n '1d; /SPDX/d; /^#/!q; s/^# \{0,1\}//p' "$0" ;; esac
@@ -18,6 +18,10 @@ install_mysql() { # FOLDER
 
 install_mongodb() { # FOLDER
   conda "$1" mongodb=8.3.7
+}
+
+install_postgres18() { # FOLDER
+  conda "$1" postgresql=18
 }
 
 install_seaweedfs() { # FOLDER

@@ -32,15 +32,14 @@ public final class Postgres implements AutoCloseable {
 
     /** @param host an address of this machine, such as that on the bridge of a cluster */
     public Postgres(Path data, String host) throws IOException {
+        this(data, host, debiansPrograms());
+    }
+
+    /** @param programs the folder with {@code initdb} of another build */
+    public Postgres(Path data, String host, Path programs) throws IOException {
         this.data = data;
         this.host = host;
-        try (Stream<Path> versions = Files.list(VERSIONS)) {
-            programs = versions.map(version -> version.resolve("bin"))
-                    .filter(bin -> Files.exists(bin.resolve("initdb")))
-                    .max(Comparator.naturalOrder())
-                    .orElseThrow(() ->
-                            new IOException("no server in " + VERSIONS + "; run testing/system/install-clients.sh"));
-        }
+        this.programs = programs;
         if (ROOT) {
             Files.setOwner(
                     data, data.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(USER));
@@ -52,6 +51,16 @@ public final class Postgres implements AutoCloseable {
         Files.writeString(
                 data.resolve("pg_hba.conf"), "host all all samenet scram-sha-256\n", StandardOpenOption.APPEND);
         start();
+    }
+
+    private static Path debiansPrograms() throws IOException {
+        try (Stream<Path> versions = Files.list(VERSIONS)) {
+            return versions.map(version -> version.resolve("bin"))
+                    .filter(bin -> Files.exists(bin.resolve("initdb")))
+                    .max(Comparator.naturalOrder())
+                    .orElseThrow(() ->
+                            new IOException("no server in " + VERSIONS + "; run testing/system/install-clients.sh"));
+        }
     }
 
     /** kill -9 of all its processes. Returns when it has recovered. */

@@ -4,6 +4,7 @@ package io.sluice.system.connect.differential;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.system.clients.Postgres;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PostgresDifferentialIT extends DifferentialCases {
     @Override
     Server startServer(Path folder) throws IOException {
-        return new PostgresServer(folder);
+        return new PostgresServer(new Postgres(folder));
     }
 
     @Override

@@ -4,8 +4,6 @@ package io.sluice.system.connect.differential;
 import static java.util.stream.Collectors.joining;
 
 import io.sluice.system.clients.Postgres;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,8 +12,8 @@ final class PostgresServer implements Server {
     private final HardValues values = HardValues.postgres();
     private final Postgres postgres;
 
-    PostgresServer(Path folder) throws IOException {
-        postgres = new Postgres(folder);
+    PostgresServer(Postgres postgres) {
+        this.postgres = postgres;
         postgres.sql("postgres", "ALTER USER postgres PASSWORD '" + PASSWORD + "'");
         postgres.sql("template1", values.setup() + HardValues.resource("postgres-oracle.sql") + "CREATE SCHEMA eu;");
         PLACES.forEach(place -> postgres.sql("postgres", "CREATE DATABASE " + place));
