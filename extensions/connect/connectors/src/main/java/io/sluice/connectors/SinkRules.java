@@ -13,6 +13,7 @@ import java.util.Map;
  * @param knowsAllSources whether it has noted the source of everything that it has written
  * @param needsOwnTables otherwise it also runs without {@code sluice_tables} and {@code sluice_warnings}
  * @param hasExactIds otherwise a timestamp in MongoDB's {@code _id} has only milliseconds
+ * @param waitsForDifferences otherwise it only warns of {@link Differences}
  */
 public record SinkRules(
         boolean readsForeignSettings,
@@ -22,9 +23,10 @@ public record SinkRules(
         boolean needsOwnTables,
         boolean hasExactIds,
         boolean waitsForTypesByDefault,
-        boolean truncatesByDefault) {
-    private static final SinkRules ALL = new SinkRules(true, true, true, true, true, true, true, true);
-    private static final SinkRules NONE = new SinkRules(false, false, false, false, false, false, false, false);
+        boolean truncatesByDefault,
+        boolean waitsForDifferences) {
+    private static final SinkRules ALL = new SinkRules(true, true, true, true, true, true, true, true, true);
+    private static final SinkRules NONE = new SinkRules(false, false, false, false, false, false, false, false, false);
 
     /** The node gives every stored connector a user, and marks each new sink as strict. */
     static SinkRules of(Map<String, String> values) {

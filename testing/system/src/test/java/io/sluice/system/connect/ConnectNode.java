@@ -29,6 +29,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A node as a process, with what tests of Connect need: its commands, its HTTP, its worker and its plugins. */
 public final class ConnectNode implements AutoCloseable {
@@ -136,6 +139,28 @@ public final class ConnectNode implements AutoCloseable {
      */
     public Response send(String method, String path, Object body, String... headers) {
         return request(method, http() + path, body, headers);
+    }
+
+    /** Accepts the difference at which a sink waits, as its error says. Returns false if the error names none. */
+    public boolean acceptDifference(String sink, String error) {
+        Matcher id = Pattern.compile("add (\\w+) to the setting (accepted\\.differences)")
+                .matcher(error);
+        if (!id.find()) {
+            return false;
+        }
+        String path = "/connect/connectors/" + sink + "/config";
+        String earlier = get(path).ok().path(id.group(2)).asText();
+        Map<String, String> patch = Map.of(id.group(2), earlier.isEmpty() ? id.group(1) : earlier + "," + id.group(1));
+        await().until(() -> send("PATCH", path, patch).status() == 200);
+        return true;
+    }
+
+    /** Waits until a sink waits at a difference with these words, and accepts it. */
+    public void awaitDifferenceAndAccept(String sink, String... words) {
+        String status = await().until(
+                        () -> get("/connect/connectors/" + sink + "/status").body(),
+                        body -> Stream.of(words).allMatch(body::contains));
+        assertThat(acceptDifference(sink, status)).as(status).isTrue();
     }
 
     /** Like {@link #send}, for a whole URL. */

@@ -51,6 +51,12 @@ record DocumentSink(OwnConnectors sluice, String name) implements AutoCloseable 
                                 .contains(words));
     }
 
+    /** The sink must wait first, and warns when it goes on. */
+    void acceptDifference(String... words) {
+        sluice.node.awaitDifferenceAndAccept(name, words);
+        awaitWarning(words);
+    }
+
     void awaitWarning(String... words) {
         await().untilAsserted(() -> assertThat(warnings()).contains(words));
     }

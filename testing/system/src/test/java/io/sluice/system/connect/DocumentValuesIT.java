@@ -157,7 +157,12 @@ class DocumentValuesIT {
                 "errors.tolerance=all");
         String all = "--topics=" + String.join(",", topics);
         String name = "mongo-" + format;
-        create(name, "--to=mongodb://127.0.0.1:" + mongo.port() + "/" + name, all, "collection=hard");
+        create(
+                name,
+                "--to=mongodb://127.0.0.1:" + mongo.port() + "/" + name,
+                all,
+                "collection=hard",
+                "accepted.differences=all");
         for (String index : List.of("index-" + format, "stream-" + format)) {
             create(
                     index,

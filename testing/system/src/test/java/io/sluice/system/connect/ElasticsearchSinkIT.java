@@ -98,7 +98,7 @@ class ElasticsearchSinkIT {
             sink.restart();
 
             sluice.send("altered", "1", DocumentSink.envelope("u", "eu", "{'n':'__debezium_unavailable_value','w':1}"));
-            sink.awaitWarning("documents in altered", "columns v, w");
+            sink.acceptDifference("documents in altered", "columns v, w");
             sluice.send("altered", "2", DocumentSink.envelope("c", "eu", "{'n':2,'w':3000000000}"));
 
             sink.awaitProblem("index altered", "out of range");
@@ -226,6 +226,7 @@ class ElasticsearchSinkIT {
                     DocumentSink.envelope("c", "eu", "{'n':1}"),
                     null,
                     DocumentSink.envelope("t", "eu", null));
+            sink.acceptDifference("index users", "TRUNCATE");
             awaitDocuments("users", Map.of("1", 1));
             sink.restart();
             sink.awaitWarning("index users", "TRUNCATE");

@@ -200,8 +200,8 @@ class MongoConnectorsIT {
             sluice.send(
                     "b.users", null, DocumentSink.envelope("t", "b", null), "2", DocumentSink.envelope("c", "b", "{}"));
 
+            sink.acceptDifference("collection merged", "TRUNCATE", "another source");
             awaitDocuments("merged", List.of(bson("{_id:1}"), bson("{_id:2}")));
-            sink.awaitWarning("collection merged", "TRUNCATE", "another source");
         }
     }
 
@@ -239,8 +239,8 @@ class MongoConnectorsIT {
             sink.restart();
 
             sluice.send("altered", "1", DocumentSink.envelope("u", "eu", "{'n':'__debezium_unavailable_value','w':1}"));
+            sink.acceptDifference("documents in altered", "columns v, w");
             awaitDocuments("altered", List.of(bson("{_id:1, n:[1], w:1}")));
-            sink.awaitWarning("documents in altered", "columns v, w");
             sluice.send("altered", "2", DocumentSink.envelope("c", "eu", "{'n':2,'w':3000000000}"));
 
             sink.awaitProblem("collection altered", "bsonType");
@@ -296,7 +296,7 @@ class MongoConnectorsIT {
     }
 
     @Test
-    void aRowWithoutKeyAndEnvelopeCausesAWarning() {
+    void aRowWithoutKeyAndEnvelopeWaits() {
         String[] debeziumsHeader = {
             "transforms=a",
             "transforms.a.type=org.apache.kafka.connect.transforms.InsertHeader",
@@ -306,7 +306,7 @@ class MongoConnectorsIT {
         try (var sink = sink("bag", "bag", debeziumsHeader)) {
             sluice.send("bag", null, "{'n':1}");
 
-            sink.awaitWarning("bag takes each update");
+            sink.acceptDifference("bag takes each update");
         }
     }
 

@@ -74,6 +74,7 @@ abstract class RemedyCases {
         // A topic that a sink creates has the default limit of size.
         await().until(() -> sluice.node.get("/v1/topics/frail.public.stock").status() == 200);
         createSink("steady", "frail.public.stock,frail.public.bag");
+        sluice.node.awaitDifferenceAndAccept("steady", "public.bag takes each update");
         createSink("patient", "frail.public.patient");
         // The rows have lost their envelopes, and only their schema tells the new type.
         String line = awaitText("patient", "/error", "patient.day cannot read");

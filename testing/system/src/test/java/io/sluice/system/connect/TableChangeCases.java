@@ -51,10 +51,17 @@ abstract class TableChangeCases extends JdbcSinkCases {
                 "shop",
                 "ALTER TABLE grows ADD added int DEFAULT 7, DROP old, " + (isMySql() ? "MODIFY n" : "ALTER n TYPE")
                         + " bigint; INSERT INTO grows VALUES (2, 5000000000, 8)");
-        expect("SELECT id, n, coalesce(added, -1) FROM grows ORDER BY id", "1|1|-1", "2|5000000000|8");
+        awaitProblem("grows.added is missing");
+        expect("SELECT id FROM grows", "1");
+        sql("copy", "ALTER TABLE grows ADD added int DEFAULT 7");
         restart(sink);
-        expectWarnings("grows.added was added", "grows.old keeps old values");
-
+        awaitProblem("grows.old keeps old values");
+        sql("copy", "ALTER TABLE grows DROP old");
+        restart(sink);
+        expect("SELECT * FROM grows ORDER BY id", "1|1|7", "2|5000000000|8");
+        sql("shop", "ALTER TABLE grows ADD plain int; UPDATE grows SET plain = 9 WHERE id = 2");
+        expect("SELECT id, coalesce(plain, -1) FROM grows ORDER BY id", "1|-1", "2|9");
+        expectWarnings("grows.plain was added");
         sql("shop", "TRUNCATE TABLE grows; INSERT INTO grows (id) VALUES (3)");
         expect("SELECT id FROM grows", "3");
     }
@@ -73,6 +80,7 @@ abstract class TableChangeCases extends JdbcSinkCases {
 
         createSink("late", "late", "value.converter", JSON);
 
+        sluice.node.awaitDifferenceAndAccept(sink, "late.n was added");
         expect("SELECT id, coalesce(n, -1) FROM late ORDER BY id", "1|-1", "2|7");
         expectWarnings("late.n was added");
     }
@@ -122,7 +130,7 @@ abstract class TableChangeCases extends JdbcSinkCases {
         send("joint", "a.joint", "t", 0, "");
         send("joint", "b.joint", "c", 2, ",'n':0");
 
-        createSink("joint", "joint", "table", "joint");
+        createSink("joint", "joint", "table", "joint", "accepted.differences", "all");
 
         expect("SELECT id FROM joint ORDER BY id", "1", "2");
         expectWarnings("joint keeps the rows that a TRUNCATE", "joint has more columns than the source's");
@@ -137,6 +145,7 @@ abstract class TableChangeCases extends JdbcSinkCases {
 
         createSink("early", "early", "table", "early");
 
+        sluice.node.awaitDifferenceAndAccept(sink, "may get rows that a TRUNCATE");
         expectWarnings("may get rows that a TRUNCATE has removed from s.early");
     }
 
@@ -185,7 +194,9 @@ abstract class TableChangeCases extends JdbcSinkCases {
                 .findValues("recommended_values")
                 .toString();
 
-        assertThat(warnings).contains("the source leaves out TRUNCATE", "a partition of " + schema() + ".split");
+        assertThat(warnings)
+                .contains("a partition of " + schema() + ".split")
+                .doesNotContain("the source leaves out TRUNCATE");
         if (!isMySql()) {
             assertThat(warnings).contains("ALTER PUBLICATION few SET (publish = 'insert,truncate')");
         }
@@ -210,6 +221,7 @@ abstract class TableChangeCases extends JdbcSinkCases {
                 "tints",
                 row,
                 "{'op':'c','source':{'connector':'postgresql','schema':'s','table':'tints'},'after':" + row + "}");
+        sluice.node.awaitDifferenceAndAccept(sink, "tints.tint is in the source's key");
         expectWarnings("tints.tint is in the source's key");
     }
 
@@ -227,6 +239,7 @@ abstract class TableChangeCases extends JdbcSinkCases {
         runStatement("waits needs a primary key");
         runStatement("waits.price is too narrow");
         runStatement("waits.word is too narrow");
+        sluice.node.awaitDifferenceAndAccept(sink, "waits.gone keeps old values");
         runStatement("waits.gone is NOT NULL");
         expect("SELECT * FROM waits", "1|1|1.505|abc|new");
         assertThat(sql("copy", "INSERT INTO waits (id) VALUES (2); SELECT word FROM waits WHERE id = 2"))
@@ -265,19 +278,29 @@ abstract class TableChangeCases extends JdbcSinkCases {
     }
 
     @Test
-    void whatTheSinkCannotCopyBecomesAWarning() {
+    void aRoundedValueIsRefusedAndEachTruncateThatKeepsRowsWaits() {
         sql("copy", "CREATE TABLE warns (id int PRIMARY KEY, price decimal(4, 2))");
         sluice.node
                 .send("POST", "/v1/topics", Map.of("name", "warns", "partitions", 2))
                 .ok();
-        sluice.send("warns", "1", "{'price':'1.004'}");
-        createSink("warns", "warns");
-        expect("SELECT * FROM warns", "1|1.00");
+        sluice.send("warns", "1", "{'price':'1.00'}", "1", "{'price':'2.004'}", "2", "{'price':'3.00'}");
+        createSink("warns", "warns", new String[] {
+            "errors.deadletterqueue.topic.name", "warns.dead-letters",
+            "errors.deadletterqueue.topic.replication.factor", "-1",
+            "errors.deadletterqueue.context.headers.enable", "true"
+        });
+        expect("SELECT * FROM warns ORDER BY id", "1|1.00", "2|3.00");
+        assertThat(sluice.deadLetters("warns", 1).getFirst()).contains("warns.price is too narrow");
 
         sluice.send("warns", null, "{'op':'t','source':{'connector':'postgresql'}}");
+        String first = awaitProblem("warns keeps the rows that a TRUNCATE");
+        sluice.node.acceptDifference(sink, first);
+        expectWarnings("warns keeps the rows that a TRUNCATE");
+        sluice.send("warns", null, "{'op':'t','source':{'connector':'postgresql'}}");
 
-        expectWarnings("warns.price is too narrow", "warns keeps the rows that a TRUNCATE");
-        expect("SELECT id FROM warns", "1");
+        await().until(() ->
+                !awaitProblem("warns keeps the rows that a TRUNCATE").equals(first));
+        expect("SELECT count(*) FROM warns", "2");
     }
 
     @Test

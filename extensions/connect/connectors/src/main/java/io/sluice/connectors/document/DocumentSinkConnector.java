@@ -2,6 +2,7 @@
 package io.sluice.connectors.document;
 
 import io.sluice.connectors.BatchSinkConnector;
+import io.sluice.connectors.Differences;
 import io.sluice.connectors.Settings;
 import java.util.Map;
 import java.util.Objects;
@@ -19,7 +20,7 @@ public abstract class DocumentSinkConnector extends BatchSinkConnector {
     private static final Logger LOG = LoggerFactory.getLogger(DocumentSinkConnector.class);
 
     protected static ConfigDef define(ConfigDef connection) {
-        return connection
+        return Differences.define(connection)
                 .define(
                         MERGE,
                         ConfigDef.Type.BOOLEAN,

@@ -64,7 +64,7 @@ public abstract class DocumentSinkTask extends RedeliveringTask {
         flattening = Flattening.of(settings.originals());
         NoteStore store = connect(settings);
         notes = new Notes(store, settings, this::notice);
-        columns = new SourceColumns(store, Notes.connector(settings), notes::warn);
+        columns = new SourceColumns(store, Notes.connector(settings), notes::differ);
     }
 
     @Override
@@ -88,7 +88,7 @@ public abstract class DocumentSinkTask extends RedeliveringTask {
 
     protected final void warnOfHiddenUpdates(SourceTable source, String target, Change change) {
         if (flattening.hidesUpdates(change) && !keyless.contains(source)) {
-            notes.warn(Flattening.warning(source, "The copy " + target) + ", or accept this");
+            notes.differ(Flattening.warning(source, "The copy " + target));
             keyless.add(source);
         }
     }

@@ -4,6 +4,7 @@ package io.sluice.connectors.document;
 import static java.util.stream.Collectors.joining;
 
 import io.sluice.connectors.Change;
+import io.sluice.connectors.Differences;
 import io.sluice.connectors.Messages;
 import io.sluice.connectors.Refusal;
 import io.sluice.connectors.Settings;
@@ -30,6 +31,8 @@ public final class Notes {
     private final String connector;
     private final boolean keepsSourcesApart;
     private final boolean mergesAll;
+    private final Differences differences;
+    private final boolean ignoresTruncate;
     private final BiConsumer<String, String> notices;
     private final Set<SourceTable> claimed = new HashSet<>();
 
@@ -48,6 +51,10 @@ public final class Notes {
         connector = connector(settings);
         keepsSourcesApart = settings.rules().keepsSourcesApart();
         mergesAll = settings.getBoolean(DocumentSinkConnector.MERGE);
+        differences = Differences.of(settings);
+        ignoresTruncate = String.valueOf(settings.originals().get("truncate.enabled"))
+                .strip()
+                .equalsIgnoreCase("false");
     }
 
     /** Several clusters may write to one server. */
@@ -93,9 +100,12 @@ public final class Notes {
     }
 
     /** Announces a TRUNCATE that is not applied. If no warning can outlast the task, a {@link Refusal} does. */
-    public void keepRows(SourceTable source, String target, String obstacle) {
+    public void keepRows(SinkRecord record, SourceTable source, String target, String obstacle) {
         String line = Messages.oneLine("The " + target + " keeps the documents that a TRUNCATE has removed from "
                 + source + ", because " + obstacle + ". Delete them");
+        if (!ignoresTruncate) {
+            differences.await(line, Change.position(record));
+        }
         if (!store.add(Note.ofWarning(connector, line))) {
             throw new Refusal(line);
         }
@@ -111,12 +121,18 @@ public final class Notes {
         List<Note> known = store.find(Map.of("target", own.text("target")));
         if (!known.contains(own)) {
             if (!known.isEmpty()) {
-                warn("Another topic named " + record.originalTopic() + " was written to " + target
+                differ("Another topic named " + record.originalTopic() + " was written to " + target
                         + " before. Offsets are the ids, so documents of the two topics may displace each other."
-                        + " Accept this, or give the new topic its own target");
+                        + " Give the new topic its own target");
             }
             store.add(own);
         }
+    }
+
+    /** Returns only if the user has accepted the difference, which then becomes a warning. */
+    public void differ(String difference) {
+        differences.await(difference);
+        warn(difference);
     }
 
     /** Call it before the step that it is about, which a crash could otherwise leave unannounced. */

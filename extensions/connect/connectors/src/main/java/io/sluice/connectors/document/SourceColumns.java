@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Remembers the columns of each source. ALTER TABLE changes all rows without a record, so the sink can only warn. */
+/** Remembers the columns of each source. ALTER TABLE changes all rows without a record, so the sink can't follow it. */
 public final class SourceColumns {
     private final NoteStore store;
     private final String connector;
@@ -43,7 +43,7 @@ public final class SourceColumns {
                     .reduce((older, newer) -> newer)
                     .ifPresent(other -> warnings.accept("Older documents in " + target
                             + " keep their fields, although " + source + " has gained or lost the columns "
-                            + difference(other, columns) + ". Accept this, or update these rows in the source"));
+                            + difference(other, columns) + ". Update these rows in the source"));
             store.add(Note.ofColumns(connector, source, target, columns));
         }
         latest.put(source, Set.copyOf(columns));

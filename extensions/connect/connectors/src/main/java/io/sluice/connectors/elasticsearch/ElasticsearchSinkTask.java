@@ -134,7 +134,11 @@ public final class ElasticsearchSinkTask extends DocumentSinkTask {
             try {
                 Change change = read(record);
                 if (change != null && change.isTruncate()) {
-                    notes().keepRows(SourceTable.of(change), "index " + index, "the sink never empties an index");
+                    notes().keepRows(
+                                    record,
+                                    SourceTable.of(change),
+                                    "index " + index,
+                                    "the sink never empties an index");
                 } else if (change != null) {
                     actions.add(action(change, index, large));
                 }
@@ -245,8 +249,8 @@ public final class ElasticsearchSinkTask extends DocumentSinkTask {
         if (options.upserts) {
             throw new RetriableException("Elasticsearch cannot write now: " + reason);
         } else if (options.confluent && isStream(action.index()) && !options.ignoresKey(action.record())) {
-            notes().warn("The data stream " + action.index()
-                    + " keeps only the first record of each key. Accept this, or set key.ignore=true");
+            notes().differ("The data stream " + action.index()
+                    + " keeps only the first record of each key. Set key.ignore=true");
         } else if (!isStream(action.index()) && options.versionHeader.isEmpty()) {
             conflicts.skipped(action);
         }

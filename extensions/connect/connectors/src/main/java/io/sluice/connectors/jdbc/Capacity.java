@@ -61,10 +61,10 @@ final class Capacity {
         return switch (column.kind()) {
             case INTEGER -> integer(field, value);
             case DECIMAL -> size >= 0 && value instanceof BigDecimal number ? decimal(number) : null;
-            case FLOAT -> size == Float.SIZE && value != null && !(field instanceof Float) ? real(value) : null;
+            case FLOAT ->
+                value == null || field instanceof Float ? null : size == Float.SIZE ? real(value) : digits(field);
             case DATE -> date(field);
-            case TIME, TIMESTAMP -> size < SECOND_DIGITS && value instanceof String time ? seconds(time) : null;
-            case INTERVAL -> size >= 0 && size < SECOND_DIGITS && value instanceof String time ? seconds(time) : null;
+            case TIME, TIMESTAMP, INTERVAL -> value instanceof String time ? seconds(time) : null;
             case TEXT -> size >= 0 && value instanceof String text && text.length() > size ? text(text) : null;
             case BINARY -> size >= 0 && value instanceof byte[] bytes && bytes.length > size ? bytes(bytes) : null;
             default -> null;
@@ -133,14 +133,27 @@ final class Capacity {
         float single = Float.parseFloat(text);
         double exact = Double.parseDouble(text);
         boolean fits = Double.compare(single, exact) == 0 || Double.parseDouble(Float.toString(single)) == exact;
-        if (!fits && Float.isFinite(single)) {
-            var given = new BigDecimal(text).stripTrailingZeros();
-            fits = new BigDecimal(single)
-                            .round(new MathContext(given.precision()))
-                            .compareTo(given)
-                    == 0;
-        }
+        fits = fits || (Float.isFinite(single) && hasAllDigits(single, new BigDecimal(text)));
         return fits ? null : wider("double precision", "double", Float.isFinite(single));
+    }
+
+    /** A decimal or a long can have more digits than a double. */
+    private Narrow digits(Object field) {
+        if (field instanceof Double || !NUMBER.matcher(field.toString()).matches()) {
+            return null;
+        }
+        var given = new BigDecimal(field.toString());
+        double nearest = given.doubleValue();
+        return !Double.isFinite(nearest)
+                        || BigDecimal.valueOf(nearest).compareTo(given) == 0
+                        || hasAllDigits(nearest, given)
+                ? null
+                : wider("numeric", "decimal(65,30)", true);
+    }
+
+    private static boolean hasAllDigits(double nearest, BigDecimal given) {
+        var digits = new MathContext(given.stripTrailingZeros().precision());
+        return new BigDecimal(nearest).round(digits).compareTo(given) == 0;
     }
 
     /** Days fit into an int, so a larger number is a timestamp. */
@@ -153,13 +166,17 @@ final class Capacity {
 
     private Narrow seconds(String time) {
         int dot = time.indexOf('.');
+        int digits = 0;
         for (int i = dot + 1; dot >= 0 && i < time.length() && Character.isDigit(time.charAt(i)); i++) {
-            if (i - dot > size && time.charAt(i) != '0') {
-                String type = base + "(" + SECOND_DIGITS + ")";
-                return wider(column.type().contains("with time zone") ? type + " with time zone" : type, type, true);
-            }
+            digits = time.charAt(i) == '0' ? digits : i - dot;
         }
-        return null;
+        if (digits > SECOND_DIGITS) {
+            return new Narrow(column, null, true);
+        } else if (digits <= size || (size < 0 && column.kind() == Column.Kind.INTERVAL) || digits == 0) {
+            return null;
+        }
+        String type = base + "(" + SECOND_DIGITS + ")";
+        return wider(column.type().contains("with time zone") ? type + " with time zone" : type, type, true);
     }
 
     private Narrow text(String text) {

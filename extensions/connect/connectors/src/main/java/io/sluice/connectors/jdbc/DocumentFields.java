@@ -15,7 +15,7 @@ import java.util.Set;
 final class DocumentFields {
     private final Database database;
     private final Routes routes;
-    private final Warnings warnings;
+    private final Evolution evolution;
     private final SourceTable source;
     private final Table table;
     private final Set<String> filled = new HashSet<>();
@@ -26,7 +26,7 @@ final class DocumentFields {
     DocumentFields(Evolution evolution, SourceTable source, Table table) {
         database = evolution.database();
         routes = evolution.routes();
-        warnings = evolution.warnings();
+        this.evolution = evolution;
         this.source = source;
         this.table = table;
     }
@@ -51,9 +51,11 @@ final class DocumentFields {
             }
             if (!notNull.contains(column)) {
                 row.put(column, null);
-            } else if (warned.add(column)) {
-                warnings.add("The column " + table.name() + "." + column + " keeps its value when MongoDB removes the"
-                        + " field. Allow NULL in it, and restart the sink");
+            } else if (!warned.contains(column)) {
+                evolution.differ(
+                        "The column " + table.name() + "." + column + " keeps its value when MongoDB removes the"
+                                + " field. Allow NULL in it, and restart the sink");
+                warned.add(column);
             }
         }
         return new Change(change.record(), change.key(), row, change.origin(), true, change.unavailable());

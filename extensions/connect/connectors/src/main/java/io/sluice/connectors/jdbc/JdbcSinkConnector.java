@@ -2,6 +2,7 @@
 package io.sluice.connectors.jdbc;
 
 import io.sluice.connectors.BatchSinkConnector;
+import io.sluice.connectors.Differences;
 import io.sluice.connectors.Settings;
 import io.sluice.connectors.WrongSetting;
 import java.sql.SQLException;
@@ -13,7 +14,7 @@ import org.apache.kafka.connect.connector.Task;
 /** Writes records to tables of PostgreSQL or MySQL, exactly once. */
 public final class JdbcSinkConnector extends BatchSinkConnector {
     static ConfigDef definition() {
-        return Settings.define("jdbc:postgresql://127.0.0.1/shop or jdbc:mysql://127.0.0.1/shop")
+        return Differences.define(Settings.define("jdbc:postgresql://127.0.0.1/shop or jdbc:mysql://127.0.0.1/shop"))
                 .define(
                         Options.TABLE,
                         ConfigDef.Type.STRING,

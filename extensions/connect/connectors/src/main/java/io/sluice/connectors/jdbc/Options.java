@@ -2,6 +2,7 @@
 package io.sluice.connectors.jdbc;
 
 import io.sluice.connectors.Change;
+import io.sluice.connectors.Differences;
 import io.sluice.connectors.Flattening;
 import io.sluice.connectors.ForeignSettings;
 import io.sluice.connectors.Settings;
@@ -29,6 +30,7 @@ final class Options {
     final Action mode;
 
     final SinkRules rules;
+    final Differences differences;
     final boolean creates;
     final boolean truncates;
     final boolean altersOwnTables;
@@ -46,6 +48,7 @@ final class Options {
         boolean confluent = given.isConfluent();
         given.refuseUnsupported(OtherSinks.LIMITS);
         rules = settings.rules();
+        differences = Differences.of(settings);
         names = new TableNames(settings, given);
         projection = new Projection(given);
         flattening = Flattening.of(settings.originals());

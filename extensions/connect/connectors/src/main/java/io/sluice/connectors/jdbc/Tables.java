@@ -148,8 +148,10 @@ final class Tables {
         }
         if (target.table == null) {
             if (change.isTruncate() && !topics.hasOnePartition(source.topic())) {
-                warnings.add("A new table may get rows that a TRUNCATE has removed from " + source
-                        + ", because partitions have no common order. Delete them");
+                evolution.differ(
+                        "A new table may get rows that a TRUNCATE has removed from " + source
+                                + ", because partitions have no common order. Delete them",
+                        Change.position(change.record()));
             }
             return null;
         } else if (change.isTruncate()) {
@@ -162,6 +164,7 @@ final class Tables {
                 Write write = target.table.plan(target.documents.complete(change), options.mode, misfits);
                 if ((misfits.isEmpty() || !mayHaveChanged(source, target, change))
                         && hasKnownFields(source, target, write)) {
+                    evolution.refuseRounding(target.table, misfits);
                     return write;
                 }
             } catch (Refusal e) {
@@ -202,7 +205,7 @@ final class Tables {
             target.fields = fields;
         }
         if (options.mode != Action.INSERT && options.flattening.hidesUpdates(write.change())) {
-            warnings.add(Flattening.warning(source, "The table " + target.table.name())
+            evolution.differ(Flattening.warning(source, "The table " + target.table.name())
                     + ", remove ExtractNewRecordState, or accept this with insert.mode=insert");
         }
         target.shape = write.shape();
@@ -215,8 +218,13 @@ final class Tables {
         if (obstacle == null) {
             return new Write(change, new Write.Shape(table, Action.TRUNCATE, List.of()), List.of());
         }
-        warnings.add("The table " + table.name() + " keeps the rows that a TRUNCATE has removed from " + source
-                + ", because " + obstacle + ". Delete them");
+        String difference = "The table " + table.name() + " keeps the rows that a TRUNCATE has removed from " + source
+                + ", because " + obstacle + ". Delete them";
+        if (options.truncates) {
+            evolution.differ(difference, Change.position(change.record()));
+        } else {
+            warnings.add(difference);
+        }
         return null;
     }
 

@@ -166,9 +166,9 @@ public final class MongoSinkTask extends DocumentSinkTask {
         if (change.row() != null && change.record().valueSchema() != null) {
             change.row().forEach((field, value) -> {
                 if (Documents.losesPrecision(value)) {
-                    notes().warn("The field " + field + " of the collection " + collection
+                    notes().differ("The field " + field + " of the collection " + collection
                             + " loses microseconds, which"
-                            + " MongoDB's dates lack. Accept this, or send the times as text");
+                            + " MongoDB's dates lack. Send the times as text");
                 }
             });
         }
@@ -214,7 +214,7 @@ public final class MongoSinkTask extends DocumentSinkTask {
             return;
         }
         try {
-            notes().keepRows(source, "collection " + collection, obstacle);
+            notes().keepRows(record, source, "collection " + collection, obstacle);
         } catch (Refusal e) {
             batch.refuse(record, e.getMessage());
         }

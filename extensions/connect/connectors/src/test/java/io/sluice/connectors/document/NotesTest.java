@@ -3,6 +3,7 @@ package io.sluice.connectors.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.sluice.connectors.Records;
 import io.sluice.connectors.Refusal;
@@ -59,7 +60,7 @@ class NotesTest {
 
     @Test
     void aWarningOutlastsItsTaskUntilItIsDeleted() {
-        task().keepRows(EU, "index users", "it must");
+        task("sluice.user").keepRows(keyless(0, 0), EU, "index users", "it must");
         Notes next = task();
         next.reload();
         assertThat(shown).hasSize(1);
@@ -73,13 +74,14 @@ class NotesTest {
     @Test
     void withoutItsStoreATaskSaysSoAndRefusesATruncate() {
         store.allowed = false;
-        Notes task = task();
+        Notes task = accepting("all");
         claim(task, EU);
 
         assertThat(shown).containsOnlyKeys(NoteStore.NAME);
         assertThat(task.isOnlySource(EU, "users")).isFalse();
         assertThatThrownBy(() -> claim(task, US)).isInstanceOf(TableProblem.class);
-        assertThatThrownBy(() -> task.keepRows(EU, "index users", "it must")).isInstanceOf(Refusal.class);
+        assertThatThrownBy(() -> task.keepRows(keyless(0, 0), EU, "index users", "it must"))
+                .isInstanceOf(Refusal.class);
     }
 
     @Test
@@ -114,9 +116,25 @@ class NotesTest {
         task.checkPosition(keyless(0, 200), "other");
         assertThat(shown).isEmpty();
 
-        task().checkPosition(keyless(0, 200), "log");
+        assertThatThrownBy(() -> task().checkPosition(keyless(0, 200), "log")).isInstanceOf(TableProblem.class);
+        accepting("all").checkPosition(keyless(0, 200), "log");
 
         assertThat(shown.values()).singleElement().asString().contains("topic named events was written to log");
+    }
+
+    @Test
+    void eachTruncateWaitsForItsOwnConsent() {
+        String id = catchThrowable(() -> task().keepRows(keyless(7, 0), EU, "index users", "it must"))
+                .getMessage()
+                .replaceFirst(".*add (\\w+) to the setting accepted.differences", "$1");
+        assertThat(shown).isEmpty();
+
+        accepting(id).keepRows(keyless(7, 0), EU, "index users", "it must");
+
+        assertThat(shown).hasSize(1);
+        assertThatThrownBy(() -> accepting(id).keepRows(keyless(8, 0), EU, "index users", "it must"))
+                .isInstanceOf(TableProblem.class);
+        task(Map.of("truncate.enabled", "false")).keepRows(keyless(8, 0), EU, "index users", "it must");
     }
 
     private static SinkRecord keyless(long offset, long timestamp) {
@@ -126,6 +144,14 @@ class NotesTest {
     private Notes task(String... flags) {
         var values = new HashMap<String, String>();
         Stream.of(flags).forEach(flag -> values.put(flag, "true"));
+        return task(values);
+    }
+
+    private Notes accepting(String ids) {
+        return task(Map.of("accepted.differences", ids));
+    }
+
+    private Notes task(Map<String, String> values) {
         shown.clear();
         return new Notes(
                 store,

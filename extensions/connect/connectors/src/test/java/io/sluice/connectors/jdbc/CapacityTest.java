@@ -9,10 +9,20 @@ import io.sluice.connectors.jdbc.Write.Action;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class CapacityTest {
+    @Test
+    void noTypeHoldsNanoseconds() {
+        var column = Column.of("a", "timestamp(6) without time zone", false, false);
+        var capacity = new Capacity(column, Dialect.of("jdbc:postgresql:"));
+
+        assertThat(capacity.check(1L, "2024-01-01 00:00:00.123456000")).isNull();
+        assertThat(capacity.check(1L, "2024-01-01 00:00:00.1234567")).isEqualTo(new Misfit.Narrow(column, null, true));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             postgresql | integer                        | -2147483648                  |
@@ -30,6 +40,10 @@ class CapacityTest {
             postgresql | real                           | 3.4028235E38                 |
             postgresql | real                           | 'NaN'                        |
             postgresql | real                           | 0.123456789012               | double precision
+            postgresql | double precision               | '0.10000000000000001'        |
+            postgresql | double precision               | 9007199254740992             |
+            postgresql | double precision               | 9007199254740993             | numeric
+            postgresql | double precision               | '1.123456789012345678'       | numeric
             postgresql | character varying(2)           | '😀😀'                       |
             postgresql | character varying(2)           | 'ab '                        | text
             postgresql | character(2)                   | 'ab '                        |

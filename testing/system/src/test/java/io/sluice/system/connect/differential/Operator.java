@@ -134,6 +134,6 @@ final class Operator implements AutoCloseable {
             server.sql(places.get(connector), error.substring(error.lastIndexOf(RUN) + RUN.length()));
             return true;
         }
-        return false;
+        return node.acceptDifference(connector, error);
     }
 }
