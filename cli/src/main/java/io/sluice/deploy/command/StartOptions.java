@@ -67,8 +67,8 @@ final class StartOptions {
                 .map(name -> name + "://")
                 .orElse(PLAINTEXT);
         if (typed != null) {
-            sources.add(
-                    new SettingsSource(option, Map.of(key, withPrefix(prefix, typed)), Map.of(), !typed.contains("://")));
+            sources.add(new SettingsSource(
+                    option, Map.of(key, withPrefix(prefix, typed)), Map.of(), !typed.contains("://")));
         }
         return this;
     }

@@ -11,7 +11,8 @@ import java.util.Map;
  * @param doubtfulKeys see {@link SavedText#doubtfulKeys}
  * @param completed whether the program has added a part of the values, such as the protocol of a listener
  */
-public record SettingsSource(String where, Map<String, String> values, Map<String, Integer> doubtfulKeys, boolean completed) {
+public record SettingsSource(
+        String where, Map<String, String> values, Map<String, Integer> doubtfulKeys, boolean completed) {
     /** A source that has no lines. */
     public SettingsSource(String where, Map<String, String> values) {
         this(where, values, Map.of(), false);

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.kubernetes;
 
-import io.fabric8.kubernetes.api.model.Secret;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,6 +9,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -235,7 +235,11 @@ class ChartUpgradeTest {
         ProcessBuilder shell = new ProcessBuilder(
                 "/bin/sh",
                 "-ec",
-                program + script.replace("/opt/sluice/bin/sluice security", ":").replace("cat /run/sluice/admin/username", "echo admin").replace("/opt/sluice/bin/sluice", "sluice").replace("getent", podsRun));
+                program
+                        + script.replace("/opt/sluice/bin/sluice security", ":")
+                                .replace("cat /run/sluice/admin/username", "echo admin")
+                                .replace("/opt/sluice/bin/sluice", "sluice")
+                                .replace("getent", podsRun));
         configMap.getData().forEach((key, value) -> shell.environment().put("OLD_" + key, value));
         return new String(shell.start().getInputStream().readAllBytes(), UTF_8);
     }

@@ -1,20 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.kubernetes;
 
-import java.io.ByteArrayInputStream;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
-import java.util.Base64;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.LintResult;
 import io.fabric8.kubernetes.api.model.Service;
+import java.io.ByteArrayInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -208,7 +208,8 @@ class ManifestsTest {
              security: null, tls: {secretName: certificate, names: null}, admin: {secretName: login}}
             """;
 
-        assertThat(Chart.render("sluice", reused)).isEqualTo(Chart.render("sluice", SECURED + "external: {type: NodePort}"));
+        assertThat(Chart.render("sluice", reused))
+                .isEqualTo(Chart.render("sluice", SECURED + "external: {type: NodePort}"));
     }
 
     @Test
@@ -236,7 +237,9 @@ class ManifestsTest {
         assertThat(node.getSubjectAlternativeNames().stream().map(name -> (String) name.get(1)))
                 .contains("sluice.sluice.svc.cluster.local", "*.sluice-nodes.sluice.svc.cluster.local")
                 .contains("k0.example.com", "k2.example.com", "192.0.2.7");
-        assertThat(release.mountedSecret("tls")).as("no pod gets the authority's key").doesNotContainKey("ca.key");
+        assertThat(release.mountedSecret("tls"))
+                .as("no pod gets the authority's key")
+                .doesNotContainKey("ca.key");
         assertThat(release.mountedSecret("admin").get("password"))
                 .isNotEqualTo(Release.of(Chart.render("sluice", "{}"))
                         .mountedSecret("admin")
@@ -246,7 +249,8 @@ class ManifestsTest {
 
     private static X509Certificate certificate(Map<String, String> secret, String key) throws Exception {
         return (X509Certificate) CertificateFactory.getInstance("X.509")
-                .generateCertificate(new ByteArrayInputStream(Base64.getDecoder().decode(secret.get(key))));
+                .generateCertificate(
+                        new ByteArrayInputStream(Base64.getDecoder().decode(secret.get(key))));
     }
 
     @Test

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.kubernetes;
 
-import io.fabric8.kubernetes.api.model.Secret;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +10,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Probe;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.ServicePort;
@@ -342,8 +342,9 @@ final class Release {
         return podSpec().getVolumes().stream()
                 .filter(one -> one.getName().equals(volume))
                 .flatMap(one -> all(Secret.class).stream()
-                        .filter(secret ->
-                                secret.getMetadata().getName().equals(one.getSecret().getSecretName())))
+                        .filter(secret -> secret.getMetadata()
+                                .getName()
+                                .equals(one.getSecret().getSecretName())))
                 .findFirst()
                 .orElseThrow()
                 .getData();

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.security.port;
 
-import java.util.stream.Collectors;
 import io.sluice.cluster.StartupException;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.ClusterSettings.HostPort;
@@ -17,6 +16,7 @@ import java.net.NetworkInterface;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides from the settings which ports other machines can use without authentication, and whether the node may start like that. */
