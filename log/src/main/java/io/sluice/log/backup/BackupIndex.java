@@ -24,7 +24,7 @@ import java.util.Set;
  *       serial int64 | digest 16 bytes | baseOffset int64 | endOffset int64 | bytes int32 | lastBatchAt int32 | lastHeaderHash int64
  * </pre>
  *
- * @param encrypted whether the parts are
+ * @param encrypted whether the segments and parts are
  * @param generation of the tiered topic from which the history was copied
  */
 record BackupIndex(boolean encrypted, int generation, List<CopiedSegment> history, List<Part> parts) {
@@ -45,30 +45,12 @@ record BackupIndex(boolean encrypted, int generation, List<CopiedSegment> histor
         String name() {
             return BackupObjects.name(serial, digest, "segment");
         }
-
-        /** Whether an object has its length and its trailer. */
-        boolean isAt(ObjectStore store, String key) throws IOException {
-            try {
-                return Digest.of(store.get(key, entry.bytes()).bytes()).equals(digest);
-            } catch (ObjectStore.NoSuchObjectException | LogCorruptException missingOrShort) {
-                return false;
-            }
-        }
-
-        /** A server that does not know copies may store an empty object, and report success. */
-        void copy(ObjectStore store, String from, String to) throws IOException {
-            store.copy(from, to);
-            if (!isAt(store, to)) {
-                throw new IOException(
-                        "the copy of object " + from + " differs from it. Check that the store supports CopyObject");
-            }
-        }
     }
 
     /**
      * A run of whole batches.
      *
-     * @param lastHeaderHash covers the offset, epoch, time and CRC of the last batch; 0 if the part is encrypted
+     * @param lastHeaderHash covers the offset, epoch, time and CRC of the last batch
      */
     record Part(
             long serial,

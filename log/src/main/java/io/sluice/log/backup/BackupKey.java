@@ -38,6 +38,9 @@ public final class BackupKey {
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BYTES = 16;
 
+    /** What {@link #encrypt} adds. */
+    static final int OVERHEAD_BYTES = CheckedFormat.HEADER_BYTES + NONCE_BYTES + TAG_BYTES;
+
     /** The data is intact as far as its CRC tells, but the key is missing or does not fit. */
     public static final class WrongKeyException extends IOException {
         /** @param what names the data */

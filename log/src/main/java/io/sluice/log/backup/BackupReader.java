@@ -37,7 +37,7 @@ public final class BackupReader {
     private final BackupKey key;
     private BackupIndex index;
 
-    /** @param key may be null. It is used only if the parts are encrypted */
+    /** @param key may be null. It is used only if the partition is encrypted */
     public BackupReader(ObjectStore store, PartitionBackup backup, BackupKey key) {
         this.store = store;
         this.backup = backup;
@@ -62,14 +62,12 @@ public final class BackupReader {
     /** Downloads and checks every byte. */
     public void verify(BackupProgress progress) throws IOException {
         for (CopiedSegment segment : index().history()) {
-            String objectKey = backup.prefix() + segment.name();
+            SegmentObject object = object(segment);
             for (Trailer.Chunk chunk : trailer(segment).chunks()) {
-                ByteBuffer bytes = ByteBuffer.allocate(chunk.bytes());
-                store.read(objectKey, chunk.position(), bytes);
                 CRC32C crc = new CRC32C();
-                crc.update(bytes.flip());
+                crc.update(object.read(chunk.position(), chunk.bytes()));
                 if ((int) crc.getValue() != chunk.crc()) {
-                    throw BackupIndex.damaged(objectKey);
+                    throw BackupIndex.damaged(object.name());
                 }
                 progress.advanced(chunk.bytes(), 0);
             }
@@ -86,16 +84,26 @@ public final class BackupReader {
 
     private ByteBuffer read(Part part) throws IOException {
         String objectKey = backup.prefix() + part.name();
-        boolean encrypted = index().encrypted();
-        if (encrypted && key == null) {
-            throw new BackupKey.WrongKeyException("object " + objectKey);
-        }
+        BackupKey needed = keyOf(objectKey);
         ByteBuffer content = store.get(objectKey, 0).bytes();
-        ByteBuffer batches = encrypted ? key.decrypt(content, Part.PURPOSE, "object " + objectKey) : content;
-        if (!Digest.ofPart(batches, encrypted ? key : null).equals(part.digest())) {
+        ByteBuffer batches = needed == null ? content : needed.decrypt(content, Part.PURPOSE, "object " + objectKey);
+        if (!Digest.ofPart(batches, needed).equals(part.digest())) {
             throw BackupIndex.damaged(objectKey);
         }
         return batches;
+    }
+
+    /** Null if the partition is not encrypted. */
+    private BackupKey keyOf(String objectKey) throws IOException {
+        if (index().encrypted() && key == null) {
+            throw new BackupKey.WrongKeyException("object " + objectKey);
+        }
+        return index().encrypted() ? key : null;
+    }
+
+    private SegmentObject object(CopiedSegment segment) throws IOException {
+        String objectKey = backup.prefix() + segment.name();
+        return new SegmentObject(store, objectKey, segment, keyOf(objectKey));
     }
 
     public boolean hasHistory() throws IOException {
@@ -134,10 +142,11 @@ public final class BackupReader {
     private Manifest copyHistory(PartitionObjects target, int lastEpoch) throws IOException {
         Manifest manifest = Manifest.EMPTY.claimedBy(0).startingAt(backup.startOffset());
         for (CopiedSegment segment : index().history()) {
-            String restoredKey = target.key(segment.entry().name());
-            if (!segment.isAt(store, restoredKey)) {
+            SegmentObject saved = object(segment);
+            var restored = new SegmentObject(store, target.key(segment.entry().name()), segment, null);
+            if (!restored.isWhole(saved.key())) {
                 trailer(segment); // A damaged backup must not be blamed on the copy.
-                segment.copy(store, backup.prefix() + segment.name(), restoredKey);
+                restored.copyFrom(saved, target.tier(), BackupProgress.NONE);
             }
             manifest = manifest.plus(new Upload.Result(segment.entry(), lastEpoch, 0));
             List<Manifest.Entry> folded =
@@ -152,12 +161,12 @@ public final class BackupReader {
     }
 
     private Trailer trailer(CopiedSegment segment) throws IOException {
-        String objectKey = backup.prefix() + segment.name();
-        ByteBuffer content = store.get(objectKey, segment.entry().bytes()).bytes();
-        if (!Digest.of(content).equals(segment.digest())) {
-            throw BackupIndex.damaged(objectKey);
+        SegmentObject object = object(segment);
+        ByteBuffer content = object.trailer();
+        if (!Digest.ofPart(content, object.key()).equals(segment.digest())) {
+            throw BackupIndex.damaged(object.name());
         }
-        return Trailer.decode(content, segment.entry(), objectKey);
+        return Trailer.decode(content, segment.entry(), object.name());
     }
 
     private BackupIndex index() throws IOException {

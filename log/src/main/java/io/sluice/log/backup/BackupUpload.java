@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Saves one partition for one backup. It holds the indexes and one part in memory.
  *
- * @param key null unless the records of this partition are to be encrypted
+ * @param key null if the backup is not encrypted
  */
 public record BackupUpload(
         Tier tier, long serial, UUID topicId, int partition, BackupKey key, BackupProgress progress) {

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Copies the segments below the tiered end of a pinned log, inside the store. Nothing pins them, so the leader may delete
+ * Copies the segments below the tiered end of a pinned log. Nothing pins them, so the leader may delete
  * the oldest meanwhile. The history then begins after these.
  */
 final class HistoryCopy {
@@ -35,15 +35,14 @@ final class HistoryCopy {
                 new PartitionObjects(upload.tier(), upload.topicId(), log.mark().generation(), upload.partition());
         this.sameGeneration = reusable.generation() == source.generation();
         this.nextOffset = log.startOffset();
-        reusable.history().forEach(segment -> previous.put(segment.entry(), segment));
+        if (reusable.encrypted() == (upload.key() != null)) {
+            reusable.history().forEach(segment -> previous.put(segment.entry(), segment));
+        }
     }
 
     /** The segments have no gaps between them, and reach the tiered end. */
     List<CopiedSegment> run() throws IOException {
         long endOffset = log.mark().endOffset();
-        if (nextOffset < endOffset && upload.key() != null) {
-            throw new IOException("its tiered records can't be encrypted. Turn tiering off for this topic");
-        }
         String lastMissing = null;
         while (nextOffset < endOffset) {
             Manifest manifest = source.load().manifest();
@@ -105,15 +104,22 @@ final class HistoryCopy {
             return known;
         }
         CopiedSegment saved = new CopiedSegment(upload.serial(), trailerDigest(segment), entry);
-        saved.copy(upload.tier().store(), source.key(segment.name()), upload.prefix() + saved.name());
+        ObjectStore store = upload.tier().store();
+        new SegmentObject(store, upload.prefix() + saved.name(), saved, upload.key())
+                .copyFrom(new SegmentObject(store, source.key(segment.name()), saved, null), upload.tier(), this::pace);
         upload.progress().advanced(entry.bytes(), entry.bytes());
         return saved;
+    }
+
+    private void pace(long bytes, long written) throws IOException {
+        upload.tier().uploadRate().pass(written);
+        upload.progress().advanced(0, 0);
     }
 
     private Digest trailerDigest(Manifest.Entry segment) throws IOException {
         String key = source.key(segment.name());
         ByteBuffer trailer = upload.tier().store().get(key, segment.bytes()).bytes();
         Trailer.decode(trailer, segment, key);
-        return Digest.of(trailer);
+        return Digest.ofPart(trailer, upload.key());
     }
 }

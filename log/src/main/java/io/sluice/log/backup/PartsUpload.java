@@ -22,7 +22,7 @@ final class PartsUpload {
 
     private final BackupUpload upload;
     private final PinnedReader log;
-    private final boolean comparesAll;
+    private final boolean mayBeCompacted;
     private final long partBytes;
     private final Map<Long, Part> previous = new HashMap<>();
     private final List<Part> parts = new ArrayList<>();
@@ -30,7 +30,7 @@ final class PartsUpload {
     PartsUpload(BackupUpload upload, PinnedReader log, boolean mayBeCompacted, BackupIndex reusable) {
         this.upload = upload;
         this.log = log;
-        this.comparesAll = mayBeCompacted || upload.key() != null;
+        this.mayBeCompacted = mayBeCompacted;
         this.partBytes = 2L * upload.tier().settings().chunkBytes();
         if (reusable.encrypted() == (upload.key() != null)) {
             reusable.parts().forEach(part -> previous.put(part.baseOffset(), part));
@@ -68,12 +68,12 @@ final class PartsUpload {
     private boolean isAt(Part part, long position) throws IOException {
         return part.bytes() <= log.size() - position
                 && part.lastHeaderHash() == headerHash(log.read(position + part.lastBatchAt(), BatchHeader.SIZE))
-                && (!comparesAll
+                && (!mayBeCompacted
                         || part.digest().equals(Digest.ofPart(log.read(position, part.bytes()), upload.key())));
     }
 
     private long headerHash(ByteBuffer header) {
-        return upload.key() == null ? Digest.of(header).high() : 0;
+        return Digest.ofPart(header, upload.key()).high();
     }
 
     private void save(Boundary from, Boundary to, long lastBatchAt) throws IOException {

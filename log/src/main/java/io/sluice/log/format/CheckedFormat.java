@@ -23,7 +23,7 @@ public record CheckedFormat(String name, int magic, short version) {
     public static final int FLAGS_AT = 6;
 
     private static final int CRC_AT = 8;
-    private static final int HEADER_BYTES = 12;
+    public static final int HEADER_BYTES = 12;
 
     /** A buffer with room for a body of so many bytes, which are to be put next; then {@link #seal} it. */
     public ByteBuffer begin(int bodyBytes) {

@@ -142,7 +142,8 @@ public final class ChunkCache {
         }
     }
 
-    private synchronized Path nextFile() throws IOException {
+    /** The name for a new file in the folder of the cache. The caller deletes the file. */
+    public synchronized Path nextFile() throws IOException {
         if (files == 0) {
             empty(logs.files(), settings.cacheFolder());
         }

@@ -34,7 +34,7 @@ public record SavedLog(ObjectStore store, PartitionBackup backup) {
         return disk;
     }
 
-    private static Tier tier(ObjectStore store, MemoryFiles disk) throws IOException {
+    static Tier tier(ObjectStore store, MemoryFiles disk) {
         return new Tier(
                 store,
                 LogContext.of(disk, InstantSource.system()),

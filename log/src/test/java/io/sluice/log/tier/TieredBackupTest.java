@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.tier;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +14,7 @@ import io.sluice.log.backup.BackupReader;
 import io.sluice.log.backup.BackupUpload;
 import io.sluice.log.backup.PartitionBackup;
 import io.sluice.log.backup.PinnedLog;
+import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.compaction.MemoryFiles;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -24,10 +26,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The tiered history in a whole backup. */
 class TieredBackupTest {
+    private static final BackupKey KEY = BackupKey.of("correct horse battery staple", "cluster");
+
     private final TieredRig rig = new TieredRig();
     private long serial;
     private BackupKey key;
@@ -68,8 +73,9 @@ class TieredBackupTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aSegmentIsCopiedOnce(boolean afterRestore) throws IOException {
+    @CsvSource({"false,false", "true,false", "false,true", "true,true"})
+    void aSegmentIsCopiedOnce(boolean afterRestore, boolean encrypted) throws IOException {
+        key = encrypted ? KEY : null;
         fill(100);
         PartitionBackup first = save(pin(rig), null, BackupProgress.NONE);
         TieredRig source = afterRestore ? restore(first) : rig;
@@ -143,18 +149,29 @@ class TieredBackupTest {
     }
 
     @Test
-    void recordsThatMustBeEncryptedAreNotCopied() throws IOException {
-        fill(20);
-        key = BackupKey.of("correct horse battery staple", "cluster");
+    void aKeyEncryptsTheHistoryThatAnEarlierBackupHasInPlain() throws IOException {
+        rig.append(BatchBuilder.create().add(TieredRig.START_MS, null, "swordfish".getBytes(UTF_8)));
+        fill(50);
+        PartitionBackup plain = save(pin(rig), null, BackupProgress.NONE);
+        key = KEY;
 
-        assertThatThrownBy(() -> save(pin(rig), null, BackupProgress.NONE)).hasMessageContaining("can't be encrypted");
+        PartitionBackup backup = save(pin(rig), plain, BackupProgress.NONE);
+
+        assertThat(new BackupReader(rig.store, backup, null).keys())
+                .anyMatch(name -> name.endsWith(".segment"))
+                .noneMatch(name -> UTF_8.decode(rig.store.peek(name)).toString().contains("swordfish"));
+        assertThatThrownBy(() -> new BackupReader(rig.store, backup, null).verify(BackupProgress.NONE))
+                .isInstanceOf(BackupKey.WrongKeyException.class);
+        assertThat(batches(restore(backup), 0)).isEqualTo(batches(rig, 0));
     }
 
-    @Test
-    void verifyFindsAnyDamage() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void verifyFindsAnyDamage(boolean encrypted) throws IOException {
+        key = encrypted ? KEY : null;
         fill(23);
 
-        BackupDamage.assertAllIsFound(rig.store, save(pin(rig), null, BackupProgress.NONE), null);
+        BackupDamage.assertAllIsFound(rig.store, save(pin(rig), null, BackupProgress.NONE), key);
     }
 
     /** A segment has 11 records. */
@@ -189,7 +206,7 @@ class TieredBackupTest {
         TieredRig restored = new TieredRig();
         restored.open(new MemoryFiles(), rig.store);
         restored.generation = 2;
-        BackupReader reader = new BackupReader(rig.store, backup, null);
+        BackupReader reader = new BackupReader(rig.store, backup, key);
         BackupReader.History history = reader.restoreHistory(restored.objects());
         if (history == null) {
             restored.log.restartAt(backup.startOffset(), -1);

@@ -27,6 +27,7 @@ class RestoreFaultsIT {
     private static final String RESTORE = "sluice.tier.restore=true";
 
     private BackupStore store;
+    private String clicksId;
 
     @BeforeEach
     void loseACluster(@TempDir Path folder) throws Exception {
@@ -38,7 +39,20 @@ class RestoreFaultsIT {
             backUp(lost, "older");
             write(lost, "clicks", "a click");
             backUp(lost, "newest");
+            clicksId = lost.broker()
+                    .node()
+                    .metadata()
+                    .topic("clicks")
+                    .orElseThrow()
+                    .id()
+                    .toString();
         }
+    }
+
+    @Test
+    void noObjectOfAnEncryptedBackupShowsARecord() throws Exception {
+        assertThat(store.objectsWith("a click".getBytes(UTF_8))).isEmpty();
+        assertThat(store.objectsWith("an order".getBytes(UTF_8))).isEmpty();
     }
 
     @Test
@@ -58,7 +72,10 @@ class RestoreFaultsIT {
     @Test
     void aBadObjectStopsTheRestoreUntilItIsPutBackOrItsTopicIsLeftOut() throws Exception {
         // Given a damaged object, and then a missing one
-        Path part = store.objectsWith("a click".getBytes(UTF_8)).get(0);
+        Path part = store.objects().stream()
+                .filter(object -> object.toString().matches(".*" + clicksId + ".*\\.part"))
+                .findFirst()
+                .orElseThrow();
         byte[] intact = Files.readAllBytes(part);
         Files.write(part, Arrays.copyOf(intact, intact.length - 1));
         assertThatThrownBy(() -> store.start("new", RESTORE, KEY))

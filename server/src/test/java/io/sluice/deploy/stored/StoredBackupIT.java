@@ -8,24 +8,22 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** What {@link SampleBackup} has written with the first version of whole backups is still restored and opened. */
+/** What {@link SampleBackup} has written with each version of whole backups is still restored and opened. */
 @Tag("slow")
 class StoredBackupIT {
     @TempDir
     Path folder;
 
-    @BeforeEach
-    void unpack() throws Exception {
-        StoredVersion.unpack("version-1-level-10-backup", folder);
-    }
-
-    @Test
-    void anEncryptedBackupIsRestoredASecondTime() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"version-1-level-10-backup", "version-2-level-15-backup"})
+    void anEncryptedBackupIsRestoredASecondTime(String stored) throws Exception {
+        StoredVersion.unpack(stored, folder);
         try (SluiceBroker broker = SampleBackup.builder(folder, "empty")
                         .config("sluice.tier.restore", "true")
                         .start();
@@ -45,6 +43,7 @@ class StoredBackupIT {
 
     @Test
     void aRestoredFolderIsReadAcrossItsJumpAndContinuesItsBackups() throws Exception {
+        StoredVersion.unpack("version-1-level-10-backup", folder);
         try (SluiceBroker broker = SampleBackup.builder(folder, "data").start();
                 SampleTransactions transactions = new SampleTransactions(broker.bootstrap())) {
             assertThat(transactions.readUntil("restored")).containsExactly("first", "second", "local", "restored");

@@ -25,7 +25,6 @@ import java.util.concurrent.atomic.LongAdder;
 /** Uploads the logs that this node has pinned, for as long as it holds their cut. Thread-safe; nothing blocks the caller. */
 final class LocalUploads {
     private static final long POLL_MS = 500;
-    private static final String ENCRYPTED_TOPICS = "__connect_";
     private static final String RELEASED = "it has restarted, or lost contact with the controller. Try again";
 
     final LongAdder uploadedBytes = new LongAdder();
@@ -144,13 +143,12 @@ final class LocalUploads {
         }
 
         private PartitionBackup upload(TopicPartition partition, PartitionBackup previous) throws IOException {
-            BackupKey key = partition.topic().startsWith(ENCRYPTED_TOPICS) ? here.key() : null;
             BackupUpload upload = new BackupUpload(
                     here.tier().through(here.retryingStore(this::checkMayRun)),
                     serial,
                     partition.topicId(),
                     partition.partition(),
-                    key,
+                    here.key(),
                     (done, uploaded) -> advanced(uploaded));
             try (PinnedLog log = here.cuts()
                     .pinned(serial, partition.topicId(), partition.partition())
