@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -56,7 +55,7 @@ final class UserCommand {
             String password = password(name);
             unchanged = PasswordCheck.isSet(connection, admin, name, password, MECHANISMS);
             if (!unchanged) {
-                for (ScramMechanism mechanism : ownLast(connection, MECHANISMS.stream())) {
+                for (ScramMechanism mechanism : ownLast(connection)) {
                     var info = new ScramCredentialInfo(mechanism, ITERATIONS);
                     alter(connection, admin, new UserScramCredentialUpsertion(name, info, password));
                 }
@@ -73,10 +72,10 @@ final class UserCommand {
         try (Admin admin = connection.admin()) {
             var user = connection.await(
                     admin.describeUserScramCredentials(List.of(name)).description(name));
-            for (ScramMechanism mechanism :
-                    ownLast(connection, user.credentialInfos().stream().map(ScramCredentialInfo::mechanism))) {
-                alter(connection, admin, new UserScramCredentialDeletion(name, mechanism));
-            }
+            List<UserScramCredentialAlteration> all = user.credentialInfos().stream()
+                    .<UserScramCredentialAlteration>map(info -> new UserScramCredentialDeletion(name, info.mechanism()))
+                    .toList();
+            connection.await(admin.alterUserScramCredentials(all).all());
         } catch (ResourceNotFoundException e) {
             throw CommandFailure.failed("there is no user " + name, e);
         }
@@ -86,15 +85,15 @@ final class UserCommand {
     }
 
     /** Each change ends the user's connections, and a command that changes its own user must log in again for the next. */
-    private static List<ScramMechanism> ownLast(Connection connection, Stream<ScramMechanism> mechanisms) {
+    private static List<ScramMechanism> ownLast(Connection connection) {
         // PLAIN is checked against the credential for SHA-256.
         ScramMechanism own = "SCRAM-SHA-512".equals(connection.configured().get("sasl.mechanism"))
                 ? ScramMechanism.SCRAM_SHA_512
                 : ScramMechanism.SCRAM_SHA_256;
-        return mechanisms.sorted(Comparator.comparing(own::equals)).toList();
+        return MECHANISMS.stream().sorted(Comparator.comparing(own::equals)).toList();
     }
 
-    /** Kafka's protocol allows one change for each user in a request. */
+    /** Kafka's protocol allows one new credential for each user in a request. */
     private static void alter(Connection connection, Admin admin, UserScramCredentialAlteration change)
             throws Exception {
         connection.await(admin.alterUserScramCredentials(List.of(change)).all());

@@ -278,6 +278,18 @@ class SecurityCommandIT {
     }
 
     @Test
+    void theOnlyAdministratorKeepsAllCredentialsAfterARefusedDeletion() {
+        var before = broker.node().security().image().users().credentials("admin");
+
+        Cli.Said said = run(folder, "", "security user delete admin");
+
+        assertThat(said.err()).contains("No other user may administer").hasLineCount(1);
+        assertThat(broker.node().security().image().users().credentials("admin"))
+                .hasSize(2)
+                .isEqualTo(before);
+    }
+
+    @Test
     void aReaderWhoWritesIsToldWhichRightIsMissing() throws IOException {
         Path reader = login("reader", PASSWORD);
         admin(PASSWORD + "\n", "security user set reader");

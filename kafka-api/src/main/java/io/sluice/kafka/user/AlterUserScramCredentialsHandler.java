@@ -12,9 +12,11 @@ import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.log.ErrorCode;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData.ScramCredentialUpsertion;
@@ -47,9 +49,12 @@ final class AlterUserScramCredentialsHandler
     public CompletionStage<AlterUserScramCredentialsResponseData> handle(
             RequestContext context, AlterUserScramCredentialsRequestData request) {
         Map<String, Outcome> outcomes = new LinkedHashMap<>();
-        request.deletions()
-                .forEach(one ->
-                        outcomes.merge(one.name(), check(one.name(), one.mechanism()), (first, second) -> DUPLICATE));
+        // One request may delete all credentials of a user, so that a refusal does not come after half of them.
+        Set<Map.Entry<String, Byte>> deleted = new HashSet<>();
+        for (var one : request.deletions()) {
+            boolean isNew = deleted.add(Map.entry(one.name(), one.mechanism()));
+            outcomes.merge(one.name(), isNew ? check(one.name(), one.mechanism()) : DUPLICATE, this::firstFailure);
+        }
         request.upsertions().forEach(one -> outcomes.merge(one.name(), check(one), (first, second) -> DUPLICATE));
         List<UserChange> changes = new ArrayList<>();
         request.deletions().stream()
@@ -65,13 +70,17 @@ final class AlterUserScramCredentialsHandler
         }
         return node.controller().alterUsers(changes).thenApply(decided -> {
             for (int i = 0; i < changes.size(); i++) {
-                outcomes.put(changes.get(i).user(), decided.get(i));
+                outcomes.merge(changes.get(i).user(), decided.get(i), this::firstFailure);
                 if (succeeded(decided.get(i))) {
                     audit(context, changes.get(i));
                 }
             }
             return response(outcomes);
         });
+    }
+
+    private Outcome firstFailure(Outcome first, Outcome second) {
+        return succeeded(first) ? second : first;
     }
 
     private static Outcome check(String user, byte mechanism) {
