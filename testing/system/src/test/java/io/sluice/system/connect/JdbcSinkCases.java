@@ -166,8 +166,7 @@ abstract class JdbcSinkCases {
 
     private static String[] withSchemas(String... arguments) {
         var all = new ArrayList<>(List.of(arguments));
-        all.addAll(List.of(
-                "key.converter=" + JSON, "value.converter=" + JSON, "value.converter.replace.null.with.default=false"));
+        all.addAll(List.of("key.converter=" + JSON, "value.converter=" + JSON));
         return all.toArray(String[]::new);
     }
 

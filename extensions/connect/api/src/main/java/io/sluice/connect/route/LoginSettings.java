@@ -145,7 +145,7 @@ final class LoginSettings {
         return isJdbcSink(type) || isOwnSink(type);
     }
 
-    private static boolean isOwnSink(String type) {
+    static boolean isOwnSink(String type) {
         return type.strip().matches("(io\\.sluice\\..*)?(Jdbc|Mongo|Elasticsearch)Sink(Connector)?");
     }
 

@@ -6,29 +6,39 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** The settings without which Debezium changes or leaves out values. A source gets those that its user has left unset. */
+/** The settings without which Debezium or Connect changes or leaves out values. A connector gets those that are unset. */
 final class LosslessSettings {
-    /** Names the settings that were added. A stored source without it keeps the form of its records. */
+    /** Names the settings that were added. A stored connector without it keeps the form of its records. */
     static final String ADDED = "sluice.defaults";
 
     private LosslessSettings() {}
 
-    /** Returns the settings to add. They are empty for any connector but Debezium's for PostgreSQL and MySQL. */
+    /** Returns the settings to add. Only Sluice's sinks, and Debezium's sources for PostgreSQL and MySQL, get any. */
     static Map<String, String> of(Map<String, String> given) {
         String type = get(given, "connector.class");
         boolean isPostgres = type.matches("(io\\.debezium\\..*)?postgres(connector)?");
-        if (!isPostgres && !type.matches("(io\\.debezium\\..*)?mysql(connector)?")) {
-            return Map.of();
-        }
+        boolean isSource = isPostgres || type.matches("(io\\.debezium\\..*)?mysql(connector)?");
         String converter = get(given, "value.converter");
         boolean isJson = converter.matches("(.*\\.)?json(converter)?");
-        boolean hasSchemas =
-                isJson ? !get(given, "value.converter.schemas.enable").equals("false") : !converter.isEmpty();
-
-        Map<String, String> added = new TreeMap<>(Map.of("skipped.operations", "none"));
+        if (!isSource && !(isJson && LoginSettings.isOwnSink(Objects.toString(given.get("connector.class"))))) {
+            return Map.of();
+        }
+        Map<String, String> added = new TreeMap<>();
         if (isJson) {
             added.put("value.converter.replace.null.with.default", "false");
         }
+        if (isSource) {
+            boolean hasSchemas =
+                    isJson ? !get(given, "value.converter.schemas.enable").equals("false") : !converter.isEmpty();
+            addForSource(added, isPostgres, hasSchemas);
+        }
+        added.keySet().removeIf(name -> given.get(name) != null);
+        added.put(ADDED, String.join(",", added.keySet()));
+        return added;
+    }
+
+    private static void addForSource(Map<String, String> added, boolean isPostgres, boolean hasSchemas) {
+        added.put("skipped.operations", "none");
         if (!hasSchemas) {
             added.put("decimal.handling.mode", "string");
         }
@@ -42,9 +52,6 @@ final class LosslessSettings {
                 added.put("bigint.unsigned.handling.mode", "precise");
             }
         }
-        added.keySet().removeIf(name -> given.get(name) != null);
-        added.put(ADDED, String.join(",", added.keySet()));
-        return added;
     }
 
     private static String get(Map<String, String> settings, String name) {

@@ -25,12 +25,14 @@ class LosslessSettingsTest {
         "PostgresConnector decimal.handling.mode=double, decimal.handling.mode,",
         "PostgresConnector value.converter=AvroConverter, decimal.handling.mode,",
         "PostgresConnector value.converter=JsonConverter, value.converter.replace.null.with.default, false",
+        "JdbcSinkConnector value.converter=JsonConverter, value.converter.replace.null.with.default, false",
+        "JdbcSinkConnector value.converter=JsonConverter, skipped.operations,",
         "MySqlConnector, skipped.operations, none",
         "MySqlConnector, bigint.unsigned.handling.mode,",
         "MySqlConnector value.converter=JsonConverter, bigint.unsigned.handling.mode, precise",
         "MySqlConnector value.converter=JsonConverter value.converter.schemas.enable=false, decimal.handling.mode, string",
     })
-    void aSourceGetsWhatItsFormatNeedsAndItsUserHasNotSet(String settings, String name, String value) {
+    void aConnectorGetsWhatItsFormatNeedsAndItsUserHasNotSet(String settings, String name, String value) {
         assertThat(added(settings).get(name)).isEqualTo(value);
     }
 
