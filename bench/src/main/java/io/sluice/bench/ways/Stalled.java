@@ -105,7 +105,11 @@ public final class Stalled {
                         "open",
                         Rest.metric(
                                 options.text("address"),
-                                kind.equals("mqtt") ? "sluice_mqtt_connections" : "sluice_subscriptions"))
+                                switch (kind) {
+                                    case "mqtt" -> "sluice_mqtt_connections";
+                                    case "queue" -> "sluice_queue_workers";
+                                    default -> "sluice_subscriptions";
+                                }))
                 .with("evicted", Rest.metric(options.text("address"), "sluice_subscription_memory_evicted_total"))
                 .print();
     }
