@@ -206,7 +206,7 @@ class SluiceCommandTest {
     @CsvSource({
         "sluice.tier.store=s3://history, a bucket needs",
         "sluice.connect.worker.group.id=mine, the node sets this for its Connect worker",
-        "sluice.sql.listen=0.0.0.0:8080, sluice.http.listen already has this port",
+        "sluice.sql.listen=127.0.0.1:8080, sluice.http.listen already has this port",
         "sluice.mqtt.listen=127.0.0.1:8080, sluice.http.listen already has this port",
         "sluice.mqtt.listen=nowhere, must be like host:port",
         "sluice.mqtts.listen=127.0.0.1:8883, ssl.keystore",

@@ -25,6 +25,7 @@ class Postgres18DifferentialIT extends PostgresDifferentialIT {
     @Tag("soak")
     @Test
     @Override
+    @SuppressWarnings("JUnitMethodInvoked") // The override only adds the tag.
     void hardValuesRandomChangesAndKillsLeaveOnlyAnnouncedDifferences() throws IOException {
         super.hardValuesRandomChangesAndKillsLeaveOnlyAnnouncedDifferences();
     }
