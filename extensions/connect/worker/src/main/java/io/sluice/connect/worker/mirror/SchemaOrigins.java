@@ -88,8 +88,10 @@ final class SchemaOrigins {
                     .get(resource(topic));
             return Optional.ofNullable(config.get(KEY)).map(ConfigEntry::value).filter(value -> !value.isEmpty());
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof UnknownTopicOrPartitionException
-                    || e.getCause() instanceof AuthorizationException) {
+            // The source may have no registry, or hide it. The origin of a mirrored topic must not be guessed.
+            if (topic.equals(SCHEMAS_TOPIC)
+                    && (e.getCause() instanceof UnknownTopicOrPartitionException
+                            || e.getCause() instanceof AuthorizationException)) {
                 return Optional.empty();
             }
             throw e;
