@@ -76,6 +76,9 @@ class MovingConnectorsIT {
                             .path("connection.password")
                             .asText())
                     .startsWith("${sluice:");
+            assertThat(old.node.get("/connect/connectors/shop/config").body()).contains("interval.handling.mode");
+            assertThat(target.node.get("/connect/connectors/shop/config").ok().has("sluice.defaults"))
+                    .isFalse();
             assertSqlTakesTheAliases(target, postgres, folder);
         }
     }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.system.clients.Command;
 import io.sluice.system.clients.IdleStreamsMember;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -217,7 +218,7 @@ class TwoDataCentresIT {
 
     @Test
     @Order(7)
-    void aCopyIsNotDecodedWithTheSchemaThatHasItsIdHere() throws Exception {
+    void aCopyIsNotDecodedWithTheSchemaThatHasItsIdHere(@TempDir Path folder) throws Exception {
         String schema = "{\"type\":\"record\",\"name\":\"R\",\"fields\":[{\"name\":\"%s\",\"type\":\"int\"}]}";
         eastNode.send("POST", "/subjects/typed-value/versions", Map.of("schema", schema.formatted("debit")))
                 .ok();
@@ -238,7 +239,42 @@ class TwoDataCentresIT {
                 .with("typed.typed", "--value", "schema")
                 .with("--bootstrap", westNode.bootstrap()));
         assertThat(consumed.errors()).contains("another cluster's registry");
+        assertAQueryAndASinkWaitForTheRemedy(folder);
         LoadedCli.run(mirror("delete", "typed", "--yes"));
+    }
+
+    private void assertAQueryAndASinkWaitForTheRemedy(Path folder) throws Exception {
+        String refusal = "another cluster's registry";
+        sql("""
+                SET 'auto.offset.reset' = 'earliest';
+                CREATE STREAM typed (credit INT) WITH (kafka_topic = 'typed.typed', value_format = 'AVRO');
+                CREATE STREAM plain WITH (kafka_topic = 'plain', value_format = 'JSON') AS SELECT * FROM typed;""");
+        LoadedCli.tryRun(ConnectNode.command("connect", "create", "files", "--topics", "typed.typed")
+                .with("--to", "file://" + folder, "--format", "avro", "flush.interval.ms=100")
+                .with("key.converter=StringConverter", "--bootstrap", westNode.bootstrap()));
+        await().until(() -> westNode.get("/connect/connectors/files/status").body(), body -> body.contains(refusal));
+        await().until(() -> sql("SHOW QUERIES;"), body -> body.contains(refusal));
+        assertThat(west.read("plain")).isEmpty();
+
+        LoadedCli.run(ConnectNode.command("topics", "configure", "typed.typed", "sluice.schemas.origin=local")
+                .with("--bootstrap", westNode.bootstrap()));
+
+        sql("RESUME CSAS_PLAIN_1;");
+
+        await().until(() -> west.read("plain").size() == 1);
+        await().until(() -> {
+            try (var files = Files.walk(folder)) {
+                return files.anyMatch(file -> file.toString().endsWith(".jsonl.gz"));
+            }
+        });
+        await().until(() ->
+                westNode.send("DELETE", "/connect/connectors/files", null).status() < 300);
+    }
+
+    private String sql(String script) {
+        return await().until(() -> westNode.send("POST", "/v1/sql", Map.of("sql", script)), one -> one.status() < 503)
+                .ok()
+                .toString();
     }
 
     @Test

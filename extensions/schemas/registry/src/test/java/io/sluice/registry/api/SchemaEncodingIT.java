@@ -175,6 +175,17 @@ class SchemaEncodingIT {
     }
 
     @Test
+    void aRegistryDecodesTheTopicsOfItsOwnOrigin() throws Exception {
+        writeValues(List.of(PEN));
+
+        for (String copy : List.of(topic, "_schemas")) {
+            node.send("PATCH", "/v1/topics/" + copy, "json", "{'configs':{'sluice.schemas.origin':'followed'}}", 200);
+        }
+
+        assertThat(each(page("value=schema"), "value")).containsExactly(PEN);
+    }
+
+    @Test
     void aGrantSeesDecodedValuesAndPassesNoOthers() throws Exception {
         write(
                 "value=schema",
