@@ -147,7 +147,10 @@ slow() {
 stalled() {
   local kind
   for kind in ${KINDS:-events websocket rest queue mqtt}; do
-    SLUICE_JAVA_OPTS="-Xmx512m ${SLUICE_JAVA_OPTS:-}" sluice "stalled-$kind" --mqtt 127.0.0.1:0
+    # Workers take so long to stall that the node would close the first ones as idle.
+    local idle=()
+    [ "$kind" != queue ] || idle=(-D sluice.http.idle.timeout.ms=900000)
+    SLUICE_JAVA_OPTS="-Xmx512m ${SLUICE_JAVA_OPTS:-}" sluice "stalled-$kind" --mqtt 127.0.0.1:0 "${idle[@]}"
     local mqtt=${line##*mqtt=}
     load Stalled label=sluice address="$http" kafka="$kafka" mqtt="${mqtt%% *}" pid="$pid" kind="$kind" readers="$(n 10000)" partitions="$(n 1000)"
   done

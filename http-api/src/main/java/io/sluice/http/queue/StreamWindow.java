@@ -20,9 +20,10 @@ final class StreamWindow {
     private final Timers timers;
 
     /** When each lock expires. */
-    private final Map<Held, Long> held = new HashMap<>();
+    private Map<Held, Long> held = new HashMap<>();
 
     private int lockMs;
+    private boolean isSweeping;
     private CompletableFuture<Integer> waiting;
     private Runnable cancelTimer = () -> {};
 
@@ -50,6 +51,29 @@ final class StreamWindow {
                             deliveries.counts().get(i)),
                     expiry);
         }
+        if (!isSweeping) {
+            sweep();
+        }
+    }
+
+    /** A stalled stream never asks for room, and would keep its expired records outside the readers' budget. */
+    private synchronized void sweep() {
+        dropExpired();
+        isSweeping = !held.isEmpty();
+        if (isSweeping) {
+            timers.after(lockMs, this::sweep);
+        } else {
+            held = new HashMap<>();
+        }
+    }
+
+    private void dropExpired() {
+        long nowMs = timers.nowMs();
+        held.values().removeIf(expiry -> expiry <= nowMs);
+    }
+
+    synchronized int heldRecords() {
+        return held.size();
     }
 
     /** Call this before an acknowledgement is sent, and run the result once it is confirmed. */
@@ -79,15 +103,14 @@ final class StreamWindow {
         if (waiting == null) {
             return;
         }
-        long nowMs = timers.nowMs();
-        held.values().removeIf(expiry -> expiry <= nowMs);
+        dropExpired();
         int free = size - held.size();
         if (free > 0) {
             CompletableFuture<Integer> room = waiting;
             waiting = null;
             timers.execute(() -> room.complete(free));
         } else {
-            cancelTimer = timers.after(Collections.min(held.values()) - nowMs, this::check);
+            cancelTimer = timers.after(Collections.min(held.values()) - timers.nowMs(), this::check);
         }
     }
 }

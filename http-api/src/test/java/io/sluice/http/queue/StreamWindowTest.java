@@ -63,6 +63,16 @@ class StreamWindowTest implements Timers {
     }
 
     @Test
+    void aStalledStreamForgetsItsExpiredRecords() {
+        deliver(0, 1);
+        deliver(1, 1);
+
+        expire.run();
+
+        assertThat(window.heldRecords()).isZero();
+    }
+
+    @Test
     void aRecordThatReturnsBeforeItsReleaseIsConfirmedStillCounts() {
         deliver(0, 1);
         Runnable confirm = acknowledgeFirst(Acknowledgement.Type.RELEASE);

@@ -66,6 +66,7 @@ public final class Worker {
     /** The first offset of {@link #undrained} whose record the socket has not taken in full. */
     private volatile long firstUndrained;
 
+    private boolean isSweeping;
     private boolean interrupted;
     private boolean closed;
     private CompletableFuture<?> taking = CompletableFuture.completedFuture(null);
@@ -160,6 +161,7 @@ public final class Worker {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         unsent = granted;
+        sweepAfter(granted.acquired().lockMs());
         MemberTopic.Partition partition = granted.partition();
         var locked = new LockedRecords(granted.acquired().ranges(), autoAccept, bytes -> memory.tryTake(bytes, proven));
         return fill(locked, partition)
@@ -168,6 +170,21 @@ public final class Worker {
                         ? Optional.of(new Deliveries(
                                 partition.name, granted.acquired().lockMs(), locked.records, locked.counts))
                         : Optional.empty());
+    }
+
+    /** A stalled worker never looks at its holdings, and would keep the expired ones outside the readers' budget. */
+    private synchronized void sweepAfter(int lockMs) {
+        if (!isSweeping) {
+            isSweeping = true;
+            queues.timers.after(lockMs, () -> sweep(lockMs));
+        }
+    }
+
+    private synchronized void sweep(int lockMs) {
+        isSweeping = false;
+        if (!holdings.isEmpty() && !closed) {
+            sweepAfter(lockMs);
+        }
     }
 
     private CompletionStage<Void> fill(LockedRecords locked, MemberTopic.Partition partition) {
