@@ -37,7 +37,7 @@ final class AvroMeaning {
             writer.getTypes().forEach(branch -> compare(reader, branch));
         } else if (reader.isUnion()) {
             branchFor(writer, reader).ifPresent(branch -> compare(branch, writer));
-        } else if (differ(reader, writer)) {
+        } else if (differ(reader, writer) || rounds(reader.getType(), writer.getType())) {
             problems.add(String.join("", path) + ": the reader has " + describe(reader) + " and the writer "
                     + describe(writer) + ", so values would change. Keep the type, or add a new field");
         } else if (reader.getType() == writer.getType()) {
@@ -78,6 +78,8 @@ final class AvroMeaning {
     private static List<Schema.Type> promotions(Schema writer) {
         return switch (writer.getType()) {
             case INT -> List.of(Schema.Type.LONG, Schema.Type.FLOAT, Schema.Type.DOUBLE);
+            case LONG -> List.of(Schema.Type.FLOAT, Schema.Type.DOUBLE);
+            case FLOAT -> List.of(Schema.Type.DOUBLE);
             case STRING -> List.of(Schema.Type.BYTES);
             case BYTES -> List.of(Schema.Type.STRING);
             default -> List.of();
@@ -90,6 +92,12 @@ final class AvroMeaning {
                 || isDecimal(writer)
                 || (unit(reader).isPresent() && unit(writer).isPresent());
         return matters && !describe(reader).equals(describe(writer));
+    }
+
+    /** Avro allows these promotions, although a float has 24 bits and a double 53. */
+    private static boolean rounds(Schema.Type reader, Schema.Type writer) {
+        return (reader == Schema.Type.FLOAT && (writer == Schema.Type.INT || writer == Schema.Type.LONG))
+                || (reader == Schema.Type.DOUBLE && writer == Schema.Type.LONG);
     }
 
     private static boolean isDecimal(Schema type) {

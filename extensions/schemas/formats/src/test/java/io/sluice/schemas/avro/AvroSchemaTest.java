@@ -127,6 +127,9 @@ class AvroSchemaTest {
             'a','type':'int' | 'a','type':'double' |
             'a','type':'long' | 'a','type':'int' | $.a: the reader's int can't read the writer's long
             'a','type':'string' | 'a','type':'bytes' |
+            'a','type':'int' | 'a','type':'double' |
+            'a','type':'int' | 'a','type':'float' | values would change
+            'a','type':'long' | 'a','type':['null','double'] | values would change
             'a','type':'int' | 'b','type':'int' | $.b: the writer lacks this field
             'a','type':'int' | 'b','type':'int','default':0 |
             'a','type':'int' | 'b','type':'int','aliases':['a'] |
