@@ -88,6 +88,31 @@ class MySqlCheckIT {
     }
 
     @Test
+    void aServerThatLogsPartsOfJsonIsRefused() {
+        mysql.sql("mysql", """
+                CREATE DATABASE parts;
+                CREATE TABLE parts.notes (id int PRIMARY KEY, doc json);
+                SET GLOBAL binlog_row_value_options = PARTIAL_JSON;""");
+        try {
+            assertThat(refused(OwnConnectors.PASSWORD, server + "/parts")).contains("PARTIAL_JSON", "parts.notes");
+        } finally {
+            mysql.sql("mysql", "SET GLOBAL binlog_row_value_options = ''");
+        }
+    }
+
+    @Test
+    void aUniqueColumnIsAKeyOnlyWithoutNull() {
+        mysql.sql("mysql", """
+                CREATE DATABASE keyed;
+                CREATE TABLE keyed.loose (code int UNIQUE);
+                CREATE TABLE keyed.firm (code int NOT NULL UNIQUE);""");
+
+        Command.Result created = sluice.tryCreate(OwnConnectors.PASSWORD, "keyed", "--from", server + "/keyed");
+
+        assertThat(created.errors()).contains("keyed.loose has no primary key").doesNotContain("firm");
+    }
+
+    @Test
     void cascadesAndRareValuesAreNamed() {
         mysql.sql("mysql", """
                 CREATE DATABASE tree;
