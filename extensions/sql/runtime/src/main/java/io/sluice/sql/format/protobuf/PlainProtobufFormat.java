@@ -34,7 +34,7 @@ public final class PlainProtobufFormat implements RowFormat {
 
     @Override
     public RowWriter writer(Layout layout) {
-        return new ProtobufWriter(message(layout), new byte[0], layout, limits);
+        return new ProtobufWriter(message(layout), new byte[0], layout, false, limits);
     }
 
     private Descriptor message(Layout layout) {

@@ -59,9 +59,18 @@ public final class ProtobufMapping implements SchemaMapping {
         return new ProtobufReader(((ProtobufCodec) schema).descriptor(), start, layout, needed, limits);
     }
 
-    /** The prefix is followed by the position of the message in its file. A single 0 stands for the first one. */
     @Override
     public RowWriter writer(ParsedSchema schema, byte[] prefix, Layout layout) {
+        return writer(schema, prefix, layout, false);
+    }
+
+    @Override
+    public RowWriter exactWriter(ParsedSchema schema, byte[] prefix, Layout layout) {
+        return writer(schema, prefix, layout, true);
+    }
+
+    /** The prefix is followed by the position of the message in its file. A single 0 stands for the first one. */
+    private RowWriter writer(ParsedSchema schema, byte[] prefix, Layout layout, boolean refusesNull) {
         Descriptor message = message(schema, layout);
         Deque<Integer> position = new ArrayDeque<>();
         for (Descriptor part = message; part != null; part = part.getContainingType()) {
@@ -73,7 +82,7 @@ public final class ProtobufMapping implements SchemaMapping {
         ByteBuilder start = new ByteBuilder();
         start.add(prefix);
         position.forEach(number -> start.addVarint(2L * number));
-        return new ProtobufWriter(message, start.toArray(), layout, limits);
+        return new ProtobufWriter(message, start.toArray(), layout, refusesNull, limits);
     }
 
     /** The message that {@code SCHEMA_FULL_NAME} names, or else the first one. */

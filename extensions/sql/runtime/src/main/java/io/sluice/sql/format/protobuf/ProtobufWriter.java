@@ -50,14 +50,21 @@ final class ProtobufWriter implements RowWriter {
     private final Limits limits;
     private final ByteBuilder record;
     private final int columns;
+
+    private final boolean refusesNull;
+
     private final Encoder root;
 
-    /** @throws SqlException if the message cannot hold the columns */
-    ProtobufWriter(Descriptor message, byte[] prefix, Layout layout, Limits limits) {
+    /**
+     * @param refusesNull whether a null is an error in a field that would read as 0
+     * @throws SqlException if the message cannot hold the columns
+     */
+    ProtobufWriter(Descriptor message, byte[] prefix, Layout layout, boolean refusesNull, Limits limits) {
         this.prefix = prefix;
         this.limits = limits;
         this.record = new ByteBuilder(limits);
         this.columns = layout.fields().size();
+        this.refusesNull = refusesNull;
         this.root = message(layout.fields(), message);
     }
 
@@ -81,12 +88,16 @@ final class ProtobufWriter implements RowWriter {
                 if (field != null) {
                     choose(slot.field().getRealContainingOneof(), chosen);
                     slot.encoder().write(field, out);
-                } else if (slot.field().isRequired()) {
+                } else if (slot.field().isRequired() || (refusesNull && readsAsZero(slot.field()))) {
                     throw new RowException(
                             "The schema does not allow null in " + slot.field().getName());
                 }
             }
         };
+    }
+
+    private static boolean readsAsZero(FieldDescriptor field) {
+        return !field.hasPresence() && !field.isRepeated();
     }
 
     private static void choose(OneofDescriptor oneof, BitSet chosen) {

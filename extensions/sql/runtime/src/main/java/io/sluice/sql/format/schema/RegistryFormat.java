@@ -46,7 +46,7 @@ public final class RegistryFormat implements RowFormat {
             parse(mapping, layout);
             return;
         }
-        writer(given.get(), layout);
+        writer(given.get(), layout, false);
         if (!layout.encoding().bare()) {
             requireOrder(layout, mapping.typeOf(given.get().parsed(), layout).fields());
         }
@@ -97,7 +97,8 @@ public final class RegistryFormat implements RowFormat {
             @Override
             public byte[] write(Object[] row, int offset) {
                 if (writer == null) {
-                    writer = writer(given(layout).orElseGet(() -> registerOwn(layout)), layout);
+                    Optional<RegisteredSchema> given = given(layout);
+ writer = writer(given.orElseGet(() -> registerOwn(layout)), layout, given.isPresent());
                 }
                 return writer.write(row, offset);
             }
@@ -108,18 +109,18 @@ public final class RegistryFormat implements RowFormat {
     public RowWriter inserter(Layout layout) {
         Optional<RegisteredSchema> schema = given(layout).or(() -> newest(layout));
         try {
-            return schema.map(found -> writer(requireType(found, layout), layout))
+            return schema.map(found -> writer(requireType(found, layout), layout, false))
                     .orElseGet(() -> writer(layout));
         } catch (SqlException cannotHoldColumns) {
             return writer(layout);
         }
     }
 
-    private RowWriter writer(RegisteredSchema schema, Layout layout) {
+    private RowWriter writer(RegisteredSchema schema, Layout layout, boolean isExact) {
         byte[] prefix = new byte[WireFormat.WITH_ID];
         ByteBuffer.wrap(prefix).putInt(1, schema.id());
         try {
-            return mapping.writer(schema.parsed(), prefix, layout);
+            return isExact ? mapping.exactWriter(schema.parsed(), prefix, layout) : mapping.writer(schema.parsed(), prefix, layout);
         } catch (SqlException | SchemaException | RowException misfit) {
             throw new SqlException("The " + layout.side() + " columns do not fit the schema with the id " + schema.id()
                     + ". " + misfit.getMessage());

@@ -41,4 +41,9 @@ public interface SchemaMapping {
      * @throws SqlException if the schema cannot hold the columns
      */
     RowWriter writer(ParsedSchema schema, byte[] prefix, Layout layout);
+
+    /** For a query that writes a user's schema. It refuses a null that {@link #writer} would leave to a field's default. */
+    default RowWriter exactWriter(ParsedSchema schema, byte[] prefix, Layout layout) {
+        return writer(schema, prefix, layout);
+    }
 }
