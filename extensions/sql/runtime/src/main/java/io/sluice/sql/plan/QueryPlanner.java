@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.plan;
 
+import io.sluice.sql.syntax.Operator;
 import io.sluice.sql.Limits;
 import io.sluice.sql.Name;
 import io.sluice.sql.Settings;
@@ -27,6 +28,10 @@ import java.util.stream.Stream;
 
 /** Plans one query: its sources and joins, then the filter, the new key or the groups, and last its columns. */
 public final class QueryPlanner {
+    /** Its argument tells it from a user's {@code COUNT(*)} in a stored plan. */
+    private static final Expression ROWS = new Expression(
+            new Node.Call("COUNT", false), List.of(Expression.literal(SqlType.STRING, "rows of the group")), null);
+
     private final Map<Name, Source> sources;
     private final Topics topics;
     private final Query query;
@@ -74,7 +79,7 @@ public final class QueryPlanner {
                 partitionBy,
                 query.window().isEmpty() && (purpose != Purpose.PERSISTENT || scope.isJoin()),
                 resolve);
-        Optional<Expression> having = query.having().map(resolve);
+        Optional<Expression> having = withoutEmptyGroups(query.having().map(resolve), flow, replaced);
         List<Expression> readers = Stream.concat(selections.stream().map(Selection::expression), having.stream())
                 .toList();
         boolean aggregates = !query.groupBy().isEmpty() || readers.stream().anyMatch(QueryPlanner::hasAggregate);
@@ -109,6 +114,19 @@ public final class QueryPlanner {
         }
         return new Outputs(checker, purpose, checker.filter(grouped, having.map(planner::rewrite)))
                 .plan(selections, planner::rewrite);
+    }
+
+    /** A group of a table ends with its last row. A stored aggregate that has not counted its rows cannot tell when. */
+    private Optional<Expression> withoutEmptyGroups(Optional<Expression> having, Flow input, Optional<Plan> replaced) {
+        boolean countsRows = replaced.flatMap(Plan::aggregate)
+                .map(old -> old.calls().contains(ROWS))
+                .orElse(true);
+        if (!input.shape().isTable() || query.groupBy().isEmpty() || !countsRows) {
+            return having;
+        }
+        var hasRows = new Expression(Operator.GREATER, List.of(ROWS, Expression.literal(SqlType.INTEGER, 0)), null);
+        return having.map(given -> new Expression(Operator.AND, List.of(hasRows, given), given.position()))
+                .or(() -> Optional.of(hasRows));
     }
 
     private static boolean hasAggregate(Expression expression) {

@@ -37,7 +37,7 @@ class OracleIT {
                 "SESSION \\((\\d+) |SESSION (1$1 ",
                 "WITHIN \\((\\d+ \\w+), (\\d+ \\w+)\\)|WITHIN ($2, $1)",
                 "COUNT\\(DISTINCT |COUNT(",
-                "(FROM t WHERE .*) HAVING COUNT\\(\\*\\) > 0$|$1",
+                "(FROM t WHERE .*) HAVING .*$|$1",
                 "(TUMBLING \\(SIZE \\d+ MILLISECONDS)|$1, GRACE PERIOD 0 MILLISECONDS",
             })
     void aPlantedMistakeIsFound(String place, String mistake) {

@@ -39,8 +39,8 @@ record Queries(Random random) {
             case 1 ->
                 same(
                         "TABLE",
-                        "SELECT s.g, s.a, COUNT(*) AS n FROM t s" + where + " GROUP BY s.g, s.a HAVING COUNT(*) > 0");
-            case 2 -> same("TABLE", "SELECT s.g, " + SUMS + " FROM t s" + where + " GROUP BY s.g HAVING COUNT(*) > 0");
+                        "SELECT s.g, s.a, COUNT(*) AS n FROM t s" + where + " GROUP BY s.g, s.a");
+            case 2 -> same("TABLE", "SELECT s.g, " + SUMS + " FROM t s" + where + " GROUP BY s.g");
             case 3 ->
                 new String[] {
                     "TABLE",
