@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.sql.plan;
 
-import io.sluice.sql.syntax.Operator;
 import io.sluice.sql.Limits;
 import io.sluice.sql.Name;
 import io.sluice.sql.Settings;
@@ -13,6 +12,7 @@ import io.sluice.sql.source.Source;
 import io.sluice.sql.syntax.ColumnDefinition;
 import io.sluice.sql.syntax.Expression;
 import io.sluice.sql.syntax.Node;
+import io.sluice.sql.syntax.Operator;
 import io.sluice.sql.syntax.Query;
 import io.sluice.sql.type.Field;
 import io.sluice.sql.type.SqlType;

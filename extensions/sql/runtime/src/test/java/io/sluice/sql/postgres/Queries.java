@@ -36,10 +36,7 @@ record Queries(Random random) {
         String kind = pick(List.of("INNER", "LEFT", "RIGHT", "FULL"));
         String[] text = switch (random.nextInt(6)) {
             case 0 -> same("TABLE", "SELECT s.g, " + SUMS + " FROM s" + where + " GROUP BY s.g");
-            case 1 ->
-                same(
-                        "TABLE",
-                        "SELECT s.g, s.a, COUNT(*) AS n FROM t s" + where + " GROUP BY s.g, s.a");
+            case 1 -> same("TABLE", "SELECT s.g, s.a, COUNT(*) AS n FROM t s" + where + " GROUP BY s.g, s.a");
             case 2 -> same("TABLE", "SELECT s.g, " + SUMS + " FROM t s" + where + " GROUP BY s.g");
             case 3 ->
                 new String[] {

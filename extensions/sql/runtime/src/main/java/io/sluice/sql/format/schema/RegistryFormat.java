@@ -98,7 +98,7 @@ public final class RegistryFormat implements RowFormat {
             public byte[] write(Object[] row, int offset) {
                 if (writer == null) {
                     Optional<RegisteredSchema> given = given(layout);
- writer = writer(given.orElseGet(() -> registerOwn(layout)), layout, given.isPresent());
+                    writer = writer(given.orElseGet(() -> registerOwn(layout)), layout, given.isPresent());
                 }
                 return writer.write(row, offset);
             }
@@ -120,7 +120,9 @@ public final class RegistryFormat implements RowFormat {
         byte[] prefix = new byte[WireFormat.WITH_ID];
         ByteBuffer.wrap(prefix).putInt(1, schema.id());
         try {
-            return isExact ? mapping.exactWriter(schema.parsed(), prefix, layout) : mapping.writer(schema.parsed(), prefix, layout);
+            return isExact
+                    ? mapping.exactWriter(schema.parsed(), prefix, layout)
+                    : mapping.writer(schema.parsed(), prefix, layout);
         } catch (SqlException | SchemaException | RowException misfit) {
             throw new SqlException("The " + layout.side() + " columns do not fit the schema with the id " + schema.id()
                     + ". " + misfit.getMessage());
