@@ -99,6 +99,17 @@ class NotesTest {
     }
 
     @Test
+    void aChangeOfTheKeyIsAnnouncedOnceAlsoByAnotherTask() {
+        var warnings = new ArrayList<String>();
+        for (String key : List.of("{'a':1}", "{'a':1,'b':1}", "{'a':2,'b':1}")) {
+            new SourceColumns(store, "copy", warnings::add)
+                    .see(EU, "users", Records.envelope("mysql", "c", key, "{'a':1,'b':1}"));
+        }
+
+        assertThat(warnings).singleElement().asString().contains("keep their ids", "eu.users", "columns b.");
+    }
+
+    @Test
     void aClaimWithoutColumnsNamesItsTopic() {
         claim(task(), EU);
         String connector = store.find(Map.of()).get(0).text("connector");
