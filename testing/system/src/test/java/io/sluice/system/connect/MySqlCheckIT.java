@@ -107,9 +107,17 @@ class MySqlCheckIT {
                 CREATE TABLE keyed.loose (code int UNIQUE);
                 CREATE TABLE keyed.firm (code int NOT NULL UNIQUE);""");
 
-        Command.Result created = sluice.tryCreate(OwnConnectors.PASSWORD, "keyed", "--from", server + "/keyed");
+        Command.Result created = sluice.tryCreate(
+                OwnConnectors.PASSWORD,
+                "keyed",
+                "--from",
+                server + "/keyed",
+                "transforms=flat",
+                "transforms.flat.type=io.debezium.transforms.ExtractNewRecordState");
 
-        assertThat(created.errors()).contains("keyed.loose has no primary key").doesNotContain("firm");
+        assertThat(created.errors())
+                .contains("a copy of keyed.loose can gain a row")
+                .doesNotContain("firm");
     }
 
     @Test
