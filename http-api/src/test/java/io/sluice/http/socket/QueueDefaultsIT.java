@@ -168,21 +168,27 @@ class QueueDefaultsIT {
                         .toString());
 
         // The worker acknowledges late, so that it has other jobs when it ends.
+        // Its end may swallow the answer to an acknowledgement, so only the node knows when all are done.
         List<String> output = NODE.script("root", """
         let socket, crashes = 0;
         class Watched extends WebSocket { constructor(...all) { super(...all); socket = this; } }
         const done = new Set();
         const jobs = queue(url, { group: 'poison', topic: 'poison', window: { records: 30 }, credentials, WebSocket: Watched });
-        const check = () => done.size === 29 && crashes === 5 && jobs.close();
+        const headers = { Authorization: `Bearer ${await credentials.token()}` };
+        const check = setInterval(async () => {
+          const { waiting, inDelivery } = await (await fetch(`${url}v1/queues/poison`, { headers })).json();
+          if (crashes >= 5 && waiting + inDelivery === 0) jobs.close();
+        }, 100);
         for await (const job of jobs) {
           const mine = socket;
-          if (job.value === 'job 2') setTimeout(() => { mine.close(); crashes++; check(); }, 20);
-          else setTimeout(() => job.accept().then(() => { done.add(job.value); check(); }, () => {}), 40);
+          if (job.value === 'job 2') setTimeout(() => { mine.close(); crashes++; }, 20);
+          else setTimeout(() => { done.add(job.value); job.accept().catch(() => {}); }, 40);
         }
-        console.log(crashes);
+        clearInterval(check);
+        console.log(crashes, done.size);
         """);
 
-        assertThat(output).containsExactly("5");
+        assertThat(output).containsExactly("5 29");
         assertThat(NODE.awaitDeadLetters("poison", 1).findValues("offset")).hasSize(1);
         NODE.awaitCounts("poison", 0, 0, 0);
     }
