@@ -49,7 +49,7 @@ record Payloads(Formats formats, Registry registry) {
         Layout exact = format.hasSchemas() ? withSchema(layout, newest(layout)) : layout;
         Object value = value(json, Describable.typeOf(exact));
         return formats.of(format)
-                .inserter(exact)
+                .inserter(exact, false)
                 .write(
                         exact.encoding().bare()
                                 ? new Object[] {value}

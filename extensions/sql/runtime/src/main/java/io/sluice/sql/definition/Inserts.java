@@ -8,7 +8,7 @@ import io.sluice.sql.SqlException;
 import io.sluice.sql.evaluation.Evaluation;
 import io.sluice.sql.evaluation.Problems;
 import io.sluice.sql.expression.ExpressionCompiler;
-import io.sluice.sql.format.RowFormat;
+import io.sluice.sql.format.all.Formats;
 import io.sluice.sql.source.Key;
 import io.sluice.sql.source.PseudoColumn;
 import io.sluice.sql.source.Source;
@@ -27,6 +27,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -37,8 +38,12 @@ public final class Inserts {
 
     private final Source target;
     private final Limits limits;
+    private final Formats formats;
     private final SourceWriter writer;
     private final List<Field> columns = new ArrayList<>();
+
+    /** Null until a row has a NULL. A column that a row leaves out may get its default, but a NULL may not. */
+    private SourceWriter exactWriter;
 
     /** @throws SqlException if the stream or table takes no rows */
     public Inserts(Name name, Context context) {
@@ -47,9 +52,23 @@ public final class Inserts {
             throw new SqlException("The keys of " + name + " have windows, which VALUES cannot give");
         }
         limits = context.limits();
-        writer = new SourceWriter(target, context.formats(), RowFormat::inserter, limits);
+        formats = context.formats();
+        writer = open(false);
         columns.addAll(target.fields(Role.KEY));
         columns.addAll(target.fields(Role.VALUE));
+    }
+
+    private SourceWriter open(boolean isExact) {
+        return new SourceWriter(target, formats, (format, layout) -> format.inserter(layout, isExact), limits);
+    }
+
+    private SourceWriter writerFor(Map<Name, Object> values) {
+        if (values.values().stream().allMatch(Objects::nonNull)) {
+            return writer;
+        } else if (exactWriter == null) {
+            exactWriter = open(true);
+        }
+        return exactWriter;
     }
 
     /** All rows are checked before any is written. A record has no timestamp unless its row gives one. */
@@ -106,7 +125,7 @@ public final class Inserts {
                     null,
                     time,
                     writer.key(key),
-                    writer.value(Arrays.copyOfRange(row, keyCount, row.length)));
+                    writerFor(values).value(Arrays.copyOfRange(row, keyCount, row.length)));
         } catch (RowException unfit) {
             throw new SqlException(unfit.getMessage());
         }

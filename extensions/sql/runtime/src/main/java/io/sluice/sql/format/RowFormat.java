@@ -17,8 +17,12 @@ public interface RowFormat {
 
     RowWriter writer(Layout layout);
 
-    /** The writer for {@code INSERT ... VALUES}. It keeps to the subject's newest schema if that holds the columns. */
-    default RowWriter inserter(Layout layout) {
+    /**
+     * The writer for {@code INSERT ... VALUES}. It keeps to the subject's newest schema if that holds the columns.
+     *
+     * @param isExact whether it refuses a null that would read as a field's default
+     */
+    default RowWriter inserter(Layout layout, boolean isExact) {
         return writer(layout);
     }
 

@@ -106,10 +106,10 @@ public final class RegistryFormat implements RowFormat {
     }
 
     @Override
-    public RowWriter inserter(Layout layout) {
+    public RowWriter inserter(Layout layout, boolean isExact) {
         Optional<RegisteredSchema> schema = given(layout).or(() -> newest(layout));
         try {
-            return schema.map(found -> writer(requireType(found, layout), layout, false))
+            return schema.map(found -> writer(requireType(found, layout), layout, isExact))
                     .orElseGet(() -> writer(layout));
         } catch (SqlException cannotHoldColumns) {
             return writer(layout);
