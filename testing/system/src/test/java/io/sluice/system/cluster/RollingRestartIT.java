@@ -27,8 +27,9 @@ class RollingRestartIT {
         // Given
         TestCluster cluster = clusters.make(
                 3,
-                builder ->
-                        builder.set("offsets.topic.num.partitions", 6).set("transaction.state.log.num.partitions", 6));
+                builder -> builder.patient()
+                        .set("offsets.topic.num.partitions", 6)
+                        .set("transaction.state.log.num.partitions", 6));
         cluster.start();
         try (var workload = Workload.start(new Workload.Options(cluster.bootstrap(), "orders", 3, 3, 2, 1))) {
             workload.awaitCommits(WITHIN);

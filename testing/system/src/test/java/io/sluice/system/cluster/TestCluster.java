@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.system.broker.JvmOptions;
 import io.sluice.testing.FaultyS3;
+import io.sluice.testing.Patience;
 import io.sluice.testing.Requirement;
 import io.sluice.testing.Seed;
 import java.io.IOException;
@@ -160,6 +161,11 @@ public final class TestCluster implements AutoCloseable {
         private Builder needingNamespaces() {
             Requirement.check("root for network namespaces", links == Network.Kind.NAMESPACES);
             return this;
+        }
+
+        /** For a test whose nodes end but never fall silent. A busy machine then gets none of them declared dead. */
+        public Builder patient() {
+            return set("sluice.cluster.heartbeat.pause.ms", Patience.WITHIN.toMillis());
         }
 
         /** Puts all nodes on 127.0.0.1, for a test that cuts no link. */

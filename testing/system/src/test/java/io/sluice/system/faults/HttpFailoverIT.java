@@ -93,7 +93,8 @@ class HttpFailoverIT {
     private void start(int replicas) throws Exception {
         cluster = clusters.start(
                 NODES,
-                builder -> builder.set("share.coordinator.state.topic.num.partitions", NODES)
+                builder -> builder.patient()
+                        .set("share.coordinator.state.topic.num.partitions", NODES)
                         .set("offsets.topic.num.partitions", NODES)
                         .set("transaction.state.log.num.partitions", NODES)
                         .set("group.share.record.lock.duration.ms", 15_000));

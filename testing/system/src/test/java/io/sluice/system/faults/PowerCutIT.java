@@ -104,6 +104,7 @@ class PowerCutIT {
         cluster = clusters.make(
                 nodes,
                 builder -> builder.onLoopback()
+                        .patient()
                         .set("group.share.max.size", 1_000)
                         .setEach("sluice.mqtt.listen", node -> "127.0.0.1:" + mqtt.get(node - 1)));
         cluster.nodes().forEach(TestNode::useLoopDisk);

@@ -68,7 +68,7 @@ class SchemaKillIT {
 
     @Test
     void noIdIsLostOrGivenTwice() throws Exception {
-        cluster = clusters.start(NODES, builder -> {});
+        cluster = clusters.start(NODES, TestCluster.Builder::patient);
         registerDuring(() -> {});
         Leaders leaders = new Leaders(cluster, "_schemas", List.of());
 

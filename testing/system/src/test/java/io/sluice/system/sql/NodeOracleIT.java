@@ -41,7 +41,7 @@ class NodeOracleIT {
         long end =
                 first + Integer.getInteger("sluice.oracle.seeds", nodes == 1 ? SEEDS_ON_ONE_NODE : SEEDS_ON_A_CLUSTER);
         Map<String, String> settings = NodeSettings.of(Map.of("sluice.sql.java.options", JvmOptions.SQL));
-        TestCluster cluster = clusters.start(nodes, builder -> settings.forEach(builder::set));
+        TestCluster cluster = clusters.start(nodes, builder -> settings.forEach(builder.patient()::set));
 
         // When
         Map<Long, String> failures = new TreeMap<>();

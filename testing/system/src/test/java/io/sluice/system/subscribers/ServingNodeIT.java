@@ -48,7 +48,7 @@ class ServingNodeIT {
     private final OpenSockets sockets = new OpenSockets();
 
     private TestCluster threeNodes() {
-        return clusters.start(3, builder -> {});
+        return clusters.start(3, TestCluster.Builder::patient);
     }
 
     private interface Start {
@@ -114,7 +114,7 @@ class ServingNodeIT {
     @Tag("soak")
     void aNodeThatStandsStillIsLeftAndMayComeBackToLife() throws Exception {
         // Given
-        TestCluster cluster = threeNodes();
+        TestCluster cluster = clusters.start(3, builder -> {});
         try (NumberedRecords live = NumberedRecords.create(cluster.bootstrap(), TOPIC, PARTITIONS, 3);
                 SubscriberProcess reader = SubscriberProcess.javascript(
                         folder,

@@ -51,7 +51,9 @@ class TableIT {
         // Given: a compacted log that ends with an open transaction
         TestCluster cluster = clusters.start(
                 3,
-                builder -> builder.set("log.cleaner.backoff.ms", 100).set("transaction.state.log.num.partitions", 1));
+                builder -> builder.patient()
+                        .set("log.cleaner.backoff.ms", 100)
+                        .set("transaction.state.log.num.partitions", 1));
         try (Admin admin = cluster.admin();
                 ChangingKeys keys = new ChangingKeys(cluster.bootstrap())) {
             admin.createTopics(List.of(ChangingKeys.topic())).all().get();
