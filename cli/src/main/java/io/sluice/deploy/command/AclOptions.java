@@ -66,7 +66,8 @@ final class AclOptions {
     private String host;
 
     static String principal(String user) {
-        return user.startsWith("User:") ? user : "User:" + user;
+        // The node refuses such a principal of another type, which would pass as the name of a user.
+        return user.matches("(?is)(user|group):.*") ? user : "User:" + user;
     }
 
     List<AclBinding> bindings() {

@@ -317,6 +317,8 @@ class SecurityCommandIT {
         "user set bob, 2, the password is empty",
         "user delete bob, 1, there is no user bob",
         "acl add bob, 2, name a resource",
+        "acl add Group:customers --topic t --operation read, 1, User:",
+        "acl add user:bob --topic t --operation read, 1, User:",
         "acl add bob --topic t, 2, no operation for topic t",
         "acl add bob --producer, 2, need a --topic",
         "acl add bob --cluster --operation any, 2, is not an operation",
