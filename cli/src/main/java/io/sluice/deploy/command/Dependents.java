@@ -2,7 +2,6 @@
 package io.sluice.deploy.command;
 
 import io.sluice.actors.group.GroupSettings;
-import io.sluice.cluster.metadata.QueueCreation;
 import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.security.UserText;
 import java.util.Collection;
@@ -13,10 +12,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.common.GroupType;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.AuthorizationException;
 
@@ -62,7 +59,7 @@ final class Dependents {
             AnyGroup group = AnyGroup.find(connection, admin, id);
             Collection<AnyGroup.Progress> partitions = group.progress().values();
             Optional<String> loss = group.share() ? unfinished(partitions) : purpose(id);
-            if (partitions.isEmpty() && isQueue(connection, admin, id)) {
+            if (partitions.isEmpty() && group.share()) {
                 return Optional.of(name(id, true) + ", which keeps the jobs since its creation for its first worker");
             }
             return partitions.isEmpty()
@@ -74,14 +71,6 @@ final class Dependents {
         } catch (ApiException unknown) {
             return Optional.of(name(id, false) + ", which could not be checked");
         }
-    }
-
-    /** Until its first worker joins, a queue consists of its settings. */
-    private static boolean isQueue(Connection connection, Admin admin, String id) throws Exception {
-        var group = new ConfigResource(ConfigResource.Type.GROUP, id);
-        return connection.await(admin.describeConfigs(List.of(group)).all()).get(group).entries().stream()
-                .anyMatch(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG
-                        && QueueCreation.isSetting(entry.name()));
     }
 
     private static Optional<String> unfinished(Collection<AnyGroup.Progress> partitions) {

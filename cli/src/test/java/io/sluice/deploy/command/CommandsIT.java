@@ -37,6 +37,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
@@ -419,6 +420,19 @@ class CommandsIT {
 
         assertThat(err.toString()).contains("for its first worker; add --yes");
         assertThat(sluice("groups", "delete", topic, "--yes")).isEqualTo("deleted " + topic + "\n");
+    }
+
+    @Test
+    void aQueueWithoutSettingsIsDeletedOnlyIfConfirmed() throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrap()))) {
+            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, topic), List.of()))
+                    .all()
+                    .get();
+        }
+
+        run(2, withBootstrap("groups", "delete", topic));
+
+        assertThat(err.toString()).contains("for its first worker; add --yes");
     }
 
     @Test

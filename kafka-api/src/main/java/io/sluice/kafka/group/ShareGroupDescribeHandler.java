@@ -1,16 +1,22 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.group;
 
+import io.sluice.actors.group.GroupRequest;
+import io.sluice.actors.group.GroupResponse;
 import io.sluice.actors.group.GroupResponse.EpochGroupDescribed;
 import io.sluice.actors.group.GroupResponse.EpochMemberDescribed;
 import io.sluice.actors.group.GroupType;
+import io.sluice.actors.group.PartitionSet;
 import io.sluice.cluster.Node;
+import io.sluice.cluster.metadata.QueueCreation;
 import io.sluice.cluster.security.acl.ResourceType;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.log.ErrorCode;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
 import org.apache.kafka.common.message.ShareGroupDescribeResponseData;
 import org.apache.kafka.common.message.ShareGroupDescribeResponseData.Assignment;
@@ -21,6 +27,9 @@ import org.apache.kafka.common.message.ShareGroupDescribeResponseData.TopicParti
 /** ShareGroupDescribe: state, epochs, members and their assignments. */
 final class ShareGroupDescribeHandler
         implements ApiHandler<ShareGroupDescribeRequestData, ShareGroupDescribeResponseData> {
+    private static final EpochGroupDescribed EMPTY =
+            new EpochGroupDescribed(ErrorCode.NONE, null, "Empty", 0, 0, "", List.of(), PartitionSet.EMPTY);
+
     private final Node node;
     private final Coordinators coordinators;
 
@@ -37,12 +46,27 @@ final class ShareGroupDescribeHandler
     @Override
     public CompletionStage<ShareGroupDescribeResponseData> handle(
             RequestContext context, ShareGroupDescribeRequestData request) {
-        return coordinators
-                .describe(
+        return awaitingWorkers(request.groupIds())
+                .thenCompose(awaiting -> coordinators.describe(
                         request.groupIds(),
                         GroupType.SHARE,
-                        (id, described) -> group(id, described, request.includeAuthorizedOperations()))
+                        (id, described) -> group(
+                                id, awaiting.contains(id) ? EMPTY : described, request.includeAuthorizedOperations())))
                 .thenApply(new ShareGroupDescribeResponseData()::setGroups);
+    }
+
+    /** The queues that have been created and have no group yet. They keep jobs already, so tools must see them. */
+    private CompletionStage<Set<String>> awaitingWorkers(List<String> ids) {
+        List<GroupRequest.Describe> created = ids.stream()
+                .filter(id -> QueueCreation.of(node.metadata().groupConfig(id)).isPresent())
+                .map(GroupRequest.Describe::new)
+                .toList();
+        return coordinators
+                .askAll(created)
+                .thenApply(answers -> answers.stream()
+                        .filter(answer -> answer.error() == ErrorCode.GROUP_ID_NOT_FOUND)
+                        .map(GroupResponse.Described::groupId)
+                        .collect(Collectors.toSet()));
     }
 
     private DescribedGroup group(String id, EpochGroupDescribed described, boolean withOperations) {
