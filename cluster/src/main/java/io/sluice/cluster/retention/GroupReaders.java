@@ -39,8 +39,10 @@ public record GroupReaders(Node node, GroupCoordinatorService coordinators) impl
         if (named.size() < partitions.size()) {
             return CompletableFuture.failedStage(new IllegalStateException("the nodes know different topics"));
         }
-        return coordinators
-                .readings(shard, named, group -> !node.security().sinksOf(group).isEmpty())
+        return node.security()
+                .sinksLoaded()
+                .thenCompose(loaded -> coordinators.readings(
+                        shard, named, group -> !node.security().sinksOf(group).isEmpty()))
                 .thenComposeAsync(readings -> GroupLags.all(readings.stream()
                         .map(reading -> need(reading, named.get(reading.partition())))
                         .toList()));

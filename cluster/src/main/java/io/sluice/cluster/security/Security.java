@@ -41,6 +41,7 @@ public final class Security implements AutoCloseable {
     private final CredentialChecks checks;
     private final DerivedLogins derivedLogins;
     private volatile Function<String, List<String>> sinks = group -> List.of();
+    private volatile Supplier<CompletionStage<?>> sinksLoaded = () -> CompletableFuture.completedFuture(null);
     private ClusterSecret localSecret;
 
     /** @param tls the certificates of a listener that uses TLS */
@@ -100,6 +101,16 @@ public final class Security implements AutoCloseable {
     /** Closes the group of each sink to all other clients. The function names the sinks of a group, and must not block. */
     public void reserveGroupsOf(Function<String, List<String>> sinks) {
         this.sinks = sinks;
+    }
+
+    /** @param loaded completes once {@link #sinksOf} knows the stored sinks, and fails if they can't be read */
+    public void loadSinksWith(Supplier<CompletionStage<?>> loaded) {
+        this.sinksLoaded = loaded;
+    }
+
+    /** A node that has just started knows no sink yet. */
+    public CompletionStage<?> sinksLoaded() {
+        return sinksLoaded.get();
     }
 
     /** The sinks that read in this group. */

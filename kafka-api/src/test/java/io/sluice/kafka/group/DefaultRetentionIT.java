@@ -17,6 +17,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -97,6 +99,25 @@ class DefaultRetentionIT {
 
         await().untilAsserted(() ->
                 assertThat(holdups()).containsExactly("the group \"named\" holds back 2 expired records of sink"));
+    }
+
+    @Test
+    void nothingIsDeletedBeforeTheNodesKnowTheirSinks() throws Exception {
+        write("sink", Duration.ZERO);
+        commit("named", "sink");
+        var asked = new AtomicInteger();
+        cluster.nodes()
+                .forEach(node -> node.security().loadSinksWith(() -> {
+                    asked.incrementAndGet();
+                    return CompletableFuture.failedFuture(new IllegalStateException("not read yet"));
+                }));
+
+        pass(9);
+
+        await().until(() -> asked.get() > 10);
+        assertThat(start("sink")).isZero();
+        cluster.nodes().forEach(node -> node.security().loadSinksWith(() -> CompletableFuture.completedFuture(null)));
+        await().until(() -> start("sink") == 3);
     }
 
     @Test

@@ -61,6 +61,7 @@ public final class ConnectService implements Service.Instance {
         this.proxy = new EngineProxy(engine, context.system(), Json.MAPPER);
         this.stored = new StoredConnectors(node, context);
         node.security().reserveGroupsOf(stored::sinksOf);
+        node.security().loadSinksWith(stored::loaded);
         this.restarter = new TaskRestarter(node, proxy, context);
         this.mirrorAges = new MirrorAges(proxy, context);
         this.health = new ConnectorHealth(node, proxy, mirrorAges::warnings, context);

@@ -33,6 +33,7 @@ public final class StoredConnectors {
     private volatile SortedMap<String, StoredConnector> known = Collections.emptySortedMap();
     private volatile Map<String, List<String>> sinksByGroup = Map.of();
     private volatile long nextOffset;
+    private volatile boolean isLoaded;
 
     public StoredConnectors(Node node, ServiceContext context) {
         this.node = node;
@@ -54,19 +55,40 @@ public final class StoredConnectors {
      * transaction, it is what the node has read so far. If that is nothing, the stage fails with {@code no-leader}.
      */
     public CompletionStage<SortedMap<String, StoredConnector>> latest() {
+        return catchUp().thenApply(reached -> {
+            if (!reached && nextOffset == 0) {
+                throw unreadable();
+            }
+            return known;
+        });
+    }
+
+    /** Completes once this node has read the topic to its end, and fails until then. A node without HTTP never reads it. */
+    public CompletionStage<?> loaded() {
+        if (isLoaded || node.settings().http().isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return catchUp().thenAccept(reached -> {
+            if (!reached) {
+                throw unreadable();
+            }
+            isLoaded = follower.hasTopic();
+        });
+    }
+
+    private CompletionStage<Boolean> catchUp() {
         if (!follower.hasTopic()) {
-            return CompletableFuture.completedFuture(known);
+            return CompletableFuture.completedFuture(true);
         }
         return node.backlogs()
                 .from(TOPIC, 0, nextOffset)
-                .thenCompose(end -> end == null ? CompletableFuture.completedFuture(false) : reach(end.highWatermark()))
-                .thenApply(reached -> {
-                    if (!reached && nextOffset == 0) {
-                        throw Problem.of(ProblemKind.NO_LEADER, "The topic " + TOPIC + " can't be read at the moment.")
-                                .asException();
-                    }
-                    return known;
-                });
+                .thenCompose(
+                        end -> end == null ? CompletableFuture.completedFuture(false) : reach(end.highWatermark()));
+    }
+
+    private static RuntimeException unreadable() {
+        return Problem.of(ProblemKind.NO_LEADER, "The topic " + TOPIC + " can't be read at the moment.")
+                .asException();
     }
 
     /** See {@link TopicFollower#start}. */
