@@ -27,7 +27,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -63,12 +62,21 @@ public final class Inserts {
     }
 
     private SourceWriter writerFor(Map<Name, Object> values) {
-        if (values.values().stream().allMatch(Objects::nonNull)) {
+        if (!hasNull(values)) {
             return writer;
         } else if (exactWriter == null) {
             exactWriter = open(true);
         }
         return exactWriter;
+    }
+
+    private static boolean hasNull(Object value) {
+        return switch (value) {
+            case null -> true;
+            case List<?> parts -> parts.stream().anyMatch(Inserts::hasNull);
+            case Map<?, ?> entries -> entries.values().stream().anyMatch(Inserts::hasNull);
+            default -> false;
+        };
     }
 
     /** All rows are checked before any is written. A record has no timestamp unless its row gives one. */
@@ -119,13 +127,14 @@ public final class Inserts {
         if (time != null && time < 0) {
             throw new SqlException("ROWTIME cannot be negative");
         }
+        SourceWriter chosen = writerFor(values);
         try {
             return new ProducerRecord<>(
                     target.topic(),
                     null,
                     time,
-                    writer.key(key),
-                    writerFor(values).value(Arrays.copyOfRange(row, keyCount, row.length)));
+                    chosen.key(key),
+                    chosen.value(Arrays.copyOfRange(row, keyCount, row.length)));
         } catch (RowException unfit) {
             throw new SqlException(unfit.getMessage());
         }
