@@ -46,6 +46,17 @@ async function deleting(page) {
     await go(page, '#/groups/archive');
     await asks(page, 'Delete group…', 'It has 2 unread records.');
   });
+  await check('a dialog says whose dead letters a topic keeps, and which readers it could not check', async () => {
+    await page.route(/\/v1\/overview\/(groups\?.*topic=|topics\?.*names=)/, async (/** @type {any} */ route) => {
+      const json = await (await route.fetch()).json();
+      if (json.groups) json.missing = [2];
+      else json.topics[0].deadLettersOf = ['scanners'];
+      await route.fulfill({ json });
+    });
+    await go(page, '#/topics/prints/settings');
+    await asks(page, 'Delete topic…', 'It keeps the dead letters of scanners.', 'The groups of node 2 could not be checked.');
+    await page.unrouteAll({ behavior: 'wait' });
+  });
   await check('a topic names its damaged offsets', async () => {
     // Real damage would stay on the node, which other tests share.
     const range = { topic: 'prints', partition: 0, firstOffset: 0, lastOffset: 1, state: 'no-good-copy' };
