@@ -5,6 +5,7 @@ import io.sluice.sql.Name;
 import io.sluice.sql.SqlException;
 import io.sluice.sql.format.Encoding;
 import io.sluice.sql.format.Format;
+import io.sluice.sql.plan.Output;
 import io.sluice.sql.plan.Plan;
 import io.sluice.sql.plan.Shape;
 import io.sluice.sql.plan.Step;
@@ -129,6 +130,18 @@ final class Replacement {
             checkOperands(before.get(i), after.get(i));
             checkStoredRows(before.get(i), after.get(i));
         }
+        if (old.root().shape().isTable()) {
+            old.outputs().forEach(output -> checkColumnOfTable(output, next));
+        }
+    }
+
+    private static void checkColumnOfTable(Output old, Plan next) {
+        Name name = old.field().name();
+        require(
+                next.outputs().stream()
+                        .filter(output -> output.field().name().equals(name))
+                        .allMatch(output -> output.expression().equals(old.expression())),
+                "the expression of " + name + ", because the table's rows so far have the old value");
     }
 
     private static List<Expression> filtersOfTables(Plan plan) {
