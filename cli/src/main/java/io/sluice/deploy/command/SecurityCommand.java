@@ -59,15 +59,27 @@ final class SecurityCommand {
             throw CommandFailure.usage(folder.toAbsolutePath()
                     + ": the path can't contain a comma, which separates files in the settings");
         }
+        var files = new SecurityFolder(folder);
         try {
-            new SecurityFolder(folder).create(plan, names("--alias", aliases));
+            if (files.exists()) {
+                reportExisting(folder, files.differences(plan, names("--alias", aliases)));
+                return;
+            }
+            files.create(plan, names("--alias", aliases));
         } catch (DirectoryNotEmptyException | NotDirectoryException e) {
-            throw CommandFailure.usage(
-                    folder + " exists and is not an empty folder: choose another one, or use sluice security renew");
+            throw CommandFailure.usage(folder + " exists and is not an empty folder: choose another one");
         } catch (IOException | GeneralSecurityException e) {
             throw CommandFailure.failed("can't create " + folder + ": " + reason(e), e);
         }
         printNextSteps(folder, plan);
+    }
+
+    private void reportExisting(Path folder, List<String> differences) {
+        if (!differences.isEmpty()) {
+            throw CommandFailure.usage(folder + " exists already, but " + String.join("; ", differences)
+                    + ": choose another folder, or use sluice security renew");
+        }
+        out().println(folder + " has these certificates and settings already");
     }
 
     @Command(description = "Replace the certificate of the nodes in a folder that init has created. Needs no broker.")

@@ -3,6 +3,7 @@ package io.sluice.deploy.security;
 
 import io.netty.util.NetUtil;
 import io.sluice.cluster.config.ClusterSettings.HostPort;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** A DNS name, a wildcard such as {@code *.example.com}, or an IP address, for a certificate. */
@@ -23,6 +24,13 @@ public record HostName(String text) {
 
     boolean isAddress() {
         return NetUtil.createByteArrayFromIpAddressString(text) != null;
+    }
+
+    /** A certificate spells an IPv6 address in full, and a name has no case. */
+    String normalized() {
+        return isAddress()
+                ? NetUtil.toAddressString(NetUtil.createInetAddressFromIpAddressString(text))
+                : text.toLowerCase(Locale.ROOT);
     }
 
     boolean isLoopback() {

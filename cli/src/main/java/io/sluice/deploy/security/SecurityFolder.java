@@ -20,12 +20,14 @@ import java.security.SignatureException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.crypto.SecretKeyFactory;
@@ -65,11 +67,8 @@ public record SecurityFolder(Path path) {
      */
     public void create(ClusterPlan plan, List<HostName> aliases) throws IOException, GeneralSecurityException {
         requireEmpty();
-        Set<HostName> names = new LinkedHashSet<>(plan.hosts());
-        names.addAll(aliases);
-        STANDARD_NAMES.forEach(name -> names.add(new HostName(name)));
         Authority authority = Authority.create();
-        KeyStore.PrivateKeyEntry certificate = authority.issue(names);
+        KeyStore.PrivateKeyEntry certificate = authority.issue(names(plan, aliases));
         OwnerOnly.restrict(Files.createDirectories(path));
         write(AUTHORITY, authority.entry());
         write(NODE, certificate);
@@ -79,13 +78,64 @@ public record SecurityFolder(Path path) {
         }
     }
 
-    /** Replaces the key and the certificate of the nodes. The new certificate has the names of the old one, and {@code more}. */
-    public X509Certificate renew(List<HostName> more) throws IOException, GeneralSecurityException {
+    private static Set<HostName> names(ClusterPlan plan, List<HostName> aliases) {
+        Set<HostName> names = new LinkedHashSet<>(plan.hosts());
+        names.addAll(aliases);
+        STANDARD_NAMES.forEach(name -> names.add(new HostName(name)));
+        return names;
+    }
+
+    /** Whether {@link #create} has written to it before. */
+    public boolean exists() {
+        return Files.exists(path.resolve(NODE + ".pem"));
+    }
+
+    /** How a folder that {@link #exists} differs from a new one. Keys, passwords and added settings do not count. */
+    public List<String> differences(ClusterPlan plan, List<HostName> aliases)
+            throws IOException, GeneralSecurityException {
+        List<String> differences = new ArrayList<>();
+        Set<String> has = normalized(certifiedNames());
+        Set<String> wanted = normalized(names(plan, aliases));
+        wanted.stream()
+                .filter(name -> !has.contains(name))
+                .forEach(name -> differences.add("the certificate lacks " + name));
+        has.stream()
+                .filter(name -> !wanted.contains(name))
+                .forEach(name -> differences.add("the certificate also has " + name));
+        Stream.of(AUTHORITY_CERTIFICATE, NODE + ".key", FIRST_USERS, ADMIN_PASSWORD, CLIENT_CONFIG)
+                .filter(file -> !Files.exists(path.resolve(file)))
+                .forEach(file -> differences.add(file + " is missing"));
+        for (int node = 1; node <= plan.size(); node++) {
+            String file = plan.fileName(node);
+            if (!Files.exists(path.resolve(file))) {
+                differences.add(file + " is missing");
+                continue;
+            }
+            List<String> lines = read(file).lines().map(String::strip).toList();
+            plan.addresses(node).stream()
+                    .filter(line -> !lines.contains(line))
+                    .findFirst()
+                    .ifPresent(line -> differences.add(file + " lacks " + line));
+        }
+        return differences;
+    }
+
+    private static Set<String> normalized(Set<HostName> names) {
+        return names.stream().map(HostName::normalized).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private Set<HostName> certifiedNames() throws IOException, GeneralSecurityException {
         Set<HostName> names = new LinkedHashSet<>();
         for (List<?> name :
                 Objects.requireNonNullElse(certificate(NODE).getSubjectAlternativeNames(), List.<List<?>>of())) {
             names.add(new HostName(name.get(1).toString()));
         }
+        return names;
+    }
+
+    /** Replaces the key and the certificate of the nodes. The new certificate has the names of the old one, and {@code more}. */
+    public X509Certificate renew(List<HostName> more) throws IOException, GeneralSecurityException {
+        Set<HostName> names = certifiedNames();
         names.addAll(more);
         var authority = new KeyStore.PrivateKeyEntry(key(AUTHORITY), new X509Certificate[] {certificate(AUTHORITY)});
         KeyStore.PrivateKeyEntry renewed = new Authority(authority).issue(names);

@@ -278,6 +278,22 @@ class SecurityCommandIT {
     }
 
     @Test
+    void aRepeatedInitChangesNothingOrSaysWhatDiffers(@TempDir Path own) throws IOException {
+        String path = own.toString();
+        Cli.succeeded(Cli.offline("", "security", "init", path, "--alias", "*.example.com,::1"));
+        String key = Files.readString(own.resolve("node.key"));
+
+        Cli.Said same = Cli.offline("", "security", "init", path, "--alias", "*.example.com,::1");
+        Cli.Said other = Cli.offline("", "security", "init", path, "--host", "east", "--alias", "*.example.com,::1");
+
+        assertThat(same).isEqualTo(new Cli.Said(0, path + " has these certificates and settings already\n", ""));
+        assertThat(other.err())
+                .contains("the certificate lacks east", "broker.properties lacks listeners=")
+                .hasLineCount(1);
+        assertThat(own.resolve("node.key")).hasContent(key);
+    }
+
+    @Test
     void theOnlyAdministratorKeepsAllCredentialsAfterARefusedDeletion() {
         var before = broker.node().security().image().users().credentials("admin");
 
