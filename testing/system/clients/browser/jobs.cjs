@@ -54,7 +54,8 @@ async function deleting(page) {
       await route.fulfill({ json });
     });
     await go(page, '#/topics/prints/settings');
-    await asks(page, 'Delete topic…', 'It keeps the dead letters of scanners.', 'The groups of node 2 could not be checked.');
+    await asks(page, 'Delete topic…', 'It keeps the dead letters of scanners.',
+      'The groups of node 2 could not be checked.');
     await page.unrouteAll({ behavior: 'wait' });
   });
   await check('a topic names its damaged offsets', async () => {
