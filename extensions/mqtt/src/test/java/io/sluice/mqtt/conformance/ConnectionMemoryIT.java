@@ -35,7 +35,8 @@ class ConnectionMemoryIT {
                 }
             });
             assertThat(refusal).isNotNull();
-            assertThat(log.containing(ReaderMemory.SETTING)).hasSize(1);
+            await().untilAsserted(() ->
+                    assertThat(log.containing(ReaderMemory.SETTING)).hasSize(1));
 
             open.removeLast().disconnect();
 

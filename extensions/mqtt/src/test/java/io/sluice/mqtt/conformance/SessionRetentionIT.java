@@ -107,7 +107,8 @@ class SessionRetentionIT {
                                     .singleElement()
                                     .asString()
                                     .contains("MQTT session has missed 1 deleted record of mqtt"));
-            assertThat(log.containing("\"truck\" has missed")).hasSize(1);
+            await().untilAsserted(() ->
+                    assertThat(log.containing("\"truck\" has missed")).hasSize(1));
             try (RawMqtt truck = connect(cluster, client("truck").persistent())) {
                 assertThat(truck.receive().text()).isEqualTo("kept");
             }

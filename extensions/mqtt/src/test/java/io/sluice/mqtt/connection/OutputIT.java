@@ -156,7 +156,10 @@ class OutputIT {
 
             // Then
             assertThat(reader.receive().topic()).isEqualTo("second");
-            assertThat(log.containing("0x97")).singleElement().asString().contains("stalled");
+            await().untilAsserted(() -> assertThat(log.containing("0x97"))
+                    .singleElement()
+                    .asString()
+                    .contains("stalled"));
             assertThat(reached.count()).isPositive();
             assertThat(stalled.untilClosed()).isEmpty();
         } finally {

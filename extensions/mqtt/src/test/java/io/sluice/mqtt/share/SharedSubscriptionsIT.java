@@ -413,7 +413,8 @@ class SharedSubscriptionsIT {
         try (LogLines log = new LogLines(RefusalLog.class.getName())) {
             set(Controller.ResourceType.BROKER, "", NodeRoutes.SETTING, ROUTES.replace("=routed", "=detour"));
             Nodes.await(stalled.failed);
-            assertThat(log.containing("no longer reads [routed]")).hasSize(1);
+            await().untilAsserted(() ->
+                    assertThat(log.containing("no longer reads [routed]")).hasSize(1));
         }
         TestMember meanwhile = join("lost", "both/routed").acceptAll();
         var key = new ShareKey("mqtt:lost/both/routed", topic("routed").id(), 0);

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BrowserOneNodeIT {
     private static final int LEAVING_CHECKS = 10;
     private static final int MQTT_CHECKS = 5;
-    private static final int JOBS_CHECKS = 6;
+    private static final int JOBS_CHECKS = 7;
     private static final int TRUCKS = 101;
 
     private static SluiceProcess node;
