@@ -68,6 +68,11 @@ class TokensIT {
         return signer.sign(TokenIssuer.claims("alice", node.now, HOUR));
     }
 
+    /** Only a token that is too old to have a new key is refused whether or not its login causes a reload. */
+    private Map<String, Object> oldClaims(String user) {
+        return TokenIssuer.claims(user, node.now.minusSeconds(60), HOUR);
+    }
+
     private Login check(String token) {
         return result(node.security.checkToken(Secret.of(token), TestSecurity.BROWSER));
     }
@@ -144,8 +149,7 @@ class TokensIT {
     @Test
     void changedClaimsAreRefused() throws IOException {
         start(Map.of());
-        String changed = token(issuer)
-                .replaceFirst("\\..*\\.", "." + TokenIssuer.part(TokenIssuer.claims("admin", node.now, HOUR)) + ".");
+        String changed = token(issuer).replaceFirst("\\..*\\.", "." + TokenIssuer.part(oldClaims("admin")) + ".");
         assertThat(check(changed)).isInstanceOf(Login.Refused.class);
         assertThat(node.audit()).singleElement().asString().contains("wrong signature");
     }
@@ -170,7 +174,7 @@ class TokensIT {
     void unknownKeysCauseOneReloadInEachPause() throws IOException {
         start(Map.of());
         TokenIssuer next = new TokenIssuer();
-        String stale = next.sign(TokenIssuer.claims("alice", node.now.minusSeconds(60), HOUR));
+        String stale = next.sign(oldClaims("alice"));
         for (int i = 0; i < 5; i++) {
             assertThat(check(stale)).isInstanceOf(Login.Refused.class);
         }
@@ -192,8 +196,9 @@ class TokensIT {
         TokenIssuer next = new TokenIssuer();
         content = next.jwks();
         node.now = node.now.plusSeconds(10);
+        String token = next.sign(Map.of("alg", "ES256"), TokenIssuer.claims("alice", node.now, HOUR));
 
-        Login login = check(next.sign(Map.of("alg", "ES256"), TokenIssuer.claims("alice", node.now, HOUR)));
+        Login login = await().until(() -> check(token), result -> !(result instanceof Login.Unavailable));
 
         assertThat(login).isInstanceOf(Login.Accepted.class);
     }
@@ -235,13 +240,14 @@ class TokensIT {
     @Test
     void keysSurviveAnOutageUntilTheIssuerWithdrawsThem() throws IOException {
         start(Map.of("sasl.oauthbearer.jwks.endpoint.refresh.ms", "20"));
-        assertThat(check(token(issuer))).isInstanceOf(Login.Accepted.class);
+        String token = issuer.sign(oldClaims("alice"));
+        assertThat(check(token)).isInstanceOf(Login.Accepted.class);
         content = "not JSON";
         await().until(() ->
                 node.meters.counter("sluice.authentication.jwks.failed").count() > 0);
-        assertThat(check(token(issuer))).isInstanceOf(Login.Accepted.class);
+        assertThat(check(token)).isInstanceOf(Login.Accepted.class);
         content = "{\"keys\":[]}";
-        await().until(() -> check(token(issuer)) instanceof Login.Refused);
+        await().untilAsserted(() -> assertThat(check(token)).isInstanceOf(Login.Refused.class));
     }
 
     @Test

@@ -27,6 +27,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -159,7 +160,9 @@ class MqttSecurityIT {
     void aWrongLoginIsRefused() {
         assertThat(refusal(client("").login("ann", "wrong"))).isEqualTo(BAD_LOGIN);
         assertThat(refusal(client("").login("nobody", PASSWORD))).isEqualTo(BAD_LOGIN);
-        assertThat(refusal(client("").login("ann", new TokenIssuer().token("ann", Duration.ofHours(1)))))
+        // A newer token could have a key that is not loaded yet, and its client could be told to retry.
+        var claims = TokenIssuer.claims("ann", Instant.now().minusSeconds(60), Duration.ofHours(1));
+        assertThat(refusal(client("").login("ann", new TokenIssuer().sign(claims))))
                 .isEqualTo(BAD_LOGIN);
         assertThat(refusal(client(""))).isIn(BAD_LOGIN, NOT_AUTHORIZED);
         assertThat(open(Version.V3_1_1)
