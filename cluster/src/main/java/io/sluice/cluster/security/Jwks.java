@@ -63,15 +63,16 @@ final class Jwks {
         return Optional.ofNullable(keys);
     }
 
-    /** Reloads the keys. The stage never fails, and is false if the last reload is too recent for another. */
+    /**
+     * Reloads the keys. The stage never fails. It is false if the keys may be older than this call, because a load was
+     * running or the last reload is too recent for another.
+     */
     synchronized CompletionStage<Boolean> reload() {
-        if (loading.isDone()) {
-            if (clock.millis() < nextReloadMs) {
-                return CompletableFuture.completedFuture(false);
-            }
-            nextReloadMs = clock.millis() + settings.backoffMaxMs();
-            loading = inBackground(this::load);
+        if (!loading.isDone() || clock.millis() < nextReloadMs) {
+            return loading.thenApply(_ -> false);
         }
+        nextReloadMs = clock.millis() + settings.backoffMaxMs();
+        loading = inBackground(this::load);
         return loading.thenApply(_ -> true);
     }
 
