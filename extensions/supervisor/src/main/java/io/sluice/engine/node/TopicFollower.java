@@ -39,18 +39,18 @@ public final class TopicFollower {
         return node.metadata().topic(topic).filter(EngineResources::owns).isPresent();
     }
 
-    /** As soon as the engine has claimed the topic, reads it and repeats {@code check}. A node without HTTP runs no engine, and does neither. */
+    /** As soon as the engine has claimed the topic, reads it and repeats {@code check}. A node without HTTP runs no engine, and only reads. */
     public void start(Service.Scheduler scheduler, Consumer<SubscriptionEvent> reader, Runnable check) {
         Runnable followIfClaimed = () -> {
             if (!following.get() && hasTopic() && following.compareAndSet(false, true)) {
                 follow(reader);
-                scheduler.every(CHECK_INTERVAL, check);
+                if (node.settings().http().isPresent()) {
+                    scheduler.every(CHECK_INTERVAL, check);
+                }
             }
         };
-        if (node.settings().http().isPresent()) {
-            context.images().subscribe(image -> followIfClaimed.run());
-            followIfClaimed.run();
-        }
+        context.images().subscribe(image -> followIfClaimed.run());
+        followIfClaimed.run();
     }
 
     /** After a failure it begins again with the first record. */

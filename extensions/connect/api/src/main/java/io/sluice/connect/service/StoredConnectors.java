@@ -63,9 +63,9 @@ public final class StoredConnectors {
         });
     }
 
-    /** Completes once this node has read the topic to its end, and fails until then. A node without HTTP never reads it. */
+    /** Completes once this node has read the topic to its end, and fails until then. */
     public CompletionStage<?> loaded() {
-        if (isLoaded || node.settings().http().isEmpty()) {
+        if (isLoaded) {
             return CompletableFuture.completedFuture(null);
         }
         return catchUp().thenAccept(reached -> {
