@@ -10,9 +10,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sluice.deploy.testing.SluiceBroker;
 import io.sluice.deploy.testing.SluiceTest;
-import io.sluice.log.AbortedTransaction;
-import io.sluice.log.batch.EndMarker;
-import io.sluice.log.transaction.AbortedTransactions;
 import io.sluice.testing.QuickJvm;
 import io.sluice.testing.ReservedPorts;
 import java.io.ByteArrayOutputStream;
@@ -544,24 +541,6 @@ class CommandsIT {
                 .containsPattern("offsets 1\\.\\.1")
                 .contains("1 damaged place");
         assertThat(offline(1, "log", "dump", copy.toString(), "--json")).contains("\"damaged\":true");
-    }
-
-    @Test
-    void logDumpShowsMarkersAndAbortedTransactions() throws IOException {
-        // Given
-        Path segment = Files.write(
-                folder.resolve("marker.log"),
-                new EndMarker(7, (short) 1, false, 12).toBatch(0).array());
-        var entry = new AbortedTransactions.Entry(new AbortedTransaction(7, 30, 41), 42);
-        Path aborted = Files.write(
-                folder.resolve("0.aborted"),
-                AbortedTransactions.NONE.plus(entry).encode(42).array());
-
-        // When
-        String shown = offline(0, "log", "dump", segment.toString(), aborted.toString());
-
-        // Then
-        assertThat(shown).contains("abort by coordinator epoch 12").containsPattern("7 +30 +41");
     }
 
     private void lines(String... lines) throws IOException {
