@@ -290,8 +290,8 @@ final class Replication {
                 jump.confirmed(confirmed);
             }
             tiering.setConfirmed(core, confirmed.epoch(), this::perform);
-        } else if (message instanceof PartitionCommand.FetchInterrupted) {
-            perform(core.retry());
+        } else if (message instanceof PartitionCommand.FetchInterrupted(int broker)) {
+            perform(core.interrupted(broker));
         } else if (message instanceof PartitionCommand.LeaderKnown known) {
             if (known.broker() != node.brokerId()) {
                 perform(core.follow(known.broker(), known.epoch()));

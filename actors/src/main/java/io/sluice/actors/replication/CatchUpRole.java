@@ -67,6 +67,14 @@ final class CatchUpRole extends ReplicaRole {
         }
     }
 
+    /** A node that stops closes its port seconds before it leaves the cluster, and nobody leads meanwhile. */
+    @Override
+    void interrupted(int broker) {
+        if (broker == puller.source() && !caughtUp) {
+            replica.stepDown(epoch);
+        }
+    }
+
     @Override
     void gone(int broker) {
         if (broker == puller.source()) {

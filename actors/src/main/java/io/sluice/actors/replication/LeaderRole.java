@@ -355,6 +355,7 @@ final class LeaderRole extends ReplicaRole {
         }
     }
 
+    @Override
     void handOver(List<Integer> order) {
         for (int node : order) {
             Follower follower = followers.get(node);

@@ -30,7 +30,7 @@ import java.util.List;
  * nor for commits until a leader re-admits it.
  *
  * <p><b>Driving it.</b> Perform the effects in order before the next call. Nothing here is repeated by itself: call {@link #retry} after a while as long as
- * {@link #awaitsAnswer}, and when a connection was lost. An idle partition has one fetch parked at the leader for each follower, and no message.
+ * {@link #awaitsAnswer}, and {@link #interrupted} when a connection was lost. An idle partition has one fetch parked at the leader for each follower, and no message.
  *
  * <p>This class is not thread-safe: its partition's actor owns it.
  */
@@ -170,14 +170,12 @@ public final class ReplicaCore {
 
     /**
      * Asks another replica to lead: the first of {@code order} that has all that is committed, if there is one. This one leads on until the
-     * other asks for promises, so the partition is without a leader for no longer than an election takes. May be called again.
+     * other asks for promises, so the partition is without a leader for no longer than an election takes. Call it again until the other leads.
      *
      * @param order broker ids; others are not asked
      */
     public List<ReplicaEffect> handOver(List<Integer> order) {
-        if (replica.role() instanceof LeaderRole leader) {
-            leader.handOver(order);
-        }
+        replica.role().handOver(order);
         return replica.takeEffects();
     }
 
@@ -220,19 +218,16 @@ public final class ReplicaCore {
             replica.send(leader, new ReplicaMessage.Seek(replica.state().promised()));
         } else if (replica.role() instanceof FollowerRole follower) {
             if (epoch > follower.epoch()) {
-                seek(leader);
+                WaitingRole waiting = new WaitingRole(replica);
+                replica.become(waiting);
+                waiting.seek(leader);
                 replica.emit(new ReplicaEffect.LeaderLost(follower.leader()));
             }
-        } else {
-            seek(leader);
+        } else if (replica.role() instanceof WaitingRole waiting) {
+            // The role stays, because a candidate may rely on its promise.
+            waiting.seek(leader);
         }
         return replica.takeEffects();
-    }
-
-    private void seek(int leader) {
-        WaitingRole waiting = new WaitingRole(replica);
-        replica.become(waiting);
-        waiting.seek(leader);
     }
 
     /** A broker has left the cluster, or died: nothing is expected of it any more. */
@@ -306,6 +301,12 @@ public final class ReplicaCore {
     public List<ReplicaEffect> retry() {
         replica.persistAgain();
         replica.role().retry();
+        return replica.takeEffects();
+    }
+
+    /** The connection for the fetch from this broker has failed. A follower asks again, and a candidate gives up. */
+    public List<ReplicaEffect> interrupted(int broker) {
+        replica.role().interrupted(broker);
         return replica.takeEffects();
     }
 

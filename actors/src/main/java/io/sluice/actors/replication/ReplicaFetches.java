@@ -72,7 +72,8 @@ public interface ReplicaFetches extends AutoCloseable {
 
         /**
          * The connection over which the fetch went has ended; its answer may be lost. The fetch goes out again by itself, but a leader that has
-         * answered it does not do so twice: ask with a new one ({@link ReplicaCore#retry}).
+         * answered it does not do so twice: ask with a new one ({@link ReplicaCore#interrupted}).
+         * A candidate is also told when its fetch can't be sent.
          */
         void interrupted(ReplicaKey key, int broker);
 

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.replication;
 
+import java.util.List;
+
 /** What a replica does with a message depends on where it stands. The messages that all treat alike are with {@link Voting}. */
 abstract class ReplicaRole {
     final Replica replica;
@@ -34,6 +36,14 @@ abstract class ReplicaRole {
 
     /** Repeats what has no answer yet. */
     void retry() {}
+
+    /** The connection that a fetch needs has failed. */
+    void interrupted(int broker) {
+        retry();
+    }
+
+    /** See {@link ReplicaCore#handOver}. */
+    void handOver(List<Integer> order) {}
 
     /** A broker has left the cluster, or died. */
     void gone(int broker) {}

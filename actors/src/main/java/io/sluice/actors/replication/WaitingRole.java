@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.replication;
 
+import java.util.List;
+
 /**
  * Knows no leader. If it has promised somebody it serves that candidate's catch-up: until it hears of another epoch its log stays as it
  * was promised.
@@ -58,11 +60,22 @@ final class WaitingRole extends ReplicaRole {
         }
     }
 
+    /** The candidate may have given up. It ignores the request while it campaigns or leads, as no other voter would. */
+    @Override
+    void handOver(List<Integer> order) {
+        if (order.contains(candidate)) {
+            replica.send(candidate, new ReplicaMessage.TakeOver(replica.heard()));
+        }
+    }
+
     /** Nobody leads, and the replica that sharding has chosen passes the lead on. */
     @Override
     void onTakeOver(int from, ReplicaMessage.TakeOver takeOver) {
         replica.hear(takeOver.epoch());
-        if (replica.set().has(replica.self) && (!replica.isSuspect() || isLastResort(from))) {
+        if (candidate != NOBODY && takeOver.epoch() < promised.epoch()) {
+            // The sender had not heard of the election that is under way, and another one would depose its winner.
+            replica.refuse(from);
+        } else if (replica.set().has(replica.self) && (!replica.isSuspect() || isLastResort(from))) {
             replica.emit(new ReplicaEffect.TakesOver(takeOver.epoch()));
         }
     }

@@ -134,6 +134,16 @@ class CatchingUpTest {
     }
 
     @Test
+    void whenItLosesTheConnectionToTheBestLogItCanCampaignAgainAtOnce() throws Exception {
+        int epoch = winElection(5);
+
+        replica.tell(new PartitionCommand.FetchInterrupted(LEADER));
+        replica.tell(new PartitionCommand.FromReplica(LEADER, new ReplicaMessage.TakeOver(epoch)));
+
+        await().until(() -> messages.poll() instanceof ReplicaMessage.Prepare again && again.epoch() > epoch);
+    }
+
+    @Test
     void anAppendThatAwaitsItsCommitIsNotToldAsUnwritten() throws Exception {
         int epoch = winElection(0);
         sent(ReplicaMessage.Leading.class);

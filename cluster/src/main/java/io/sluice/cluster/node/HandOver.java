@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.node;
 
-import akka.actor.typed.ActorRef;
 import io.sluice.actors.partition.PartitionCommand;
 import io.sluice.actors.partition.TopicPartition;
 import io.sluice.cluster.metadata.ClusterImage;
@@ -43,7 +42,7 @@ final class HandOver {
 
     /** Completes when others lead what was led here, where others could, or after some time. */
     CompletionStage<Void> run() {
-        led().forEach(led -> pending.add(led.partition()));
+        pending.addAll(led());
         if (!pending.isEmpty()) {
             LOG.info("handing over the leadership of {} partitions", pending.size());
         }
@@ -55,16 +54,21 @@ final class HandOver {
     }
 
     private void check() {
-        List<Led> left = led();
         pending.removeIf(this::isLedElsewhere);
-        if (left.isEmpty() && pending.isEmpty()) {
+        pending.addAll(led());
+        if (pending.isEmpty()) {
             done.complete(null);
         } else if (!done.isDone()) {
             if (checks++ % CHECKS_A_ROUND == 0) {
-                left.forEach(each -> each.actor().tell(new PartitionCommand.HandOver(each.others())));
+                pending.forEach(this::handOver);
             }
             parts.system.scheduler().scheduleOnce(CHECK_INTERVAL, this::check, parts.system.executionContext());
         }
+    }
+
+    private void handOver(TopicPartition partition) {
+        parts.partitions.tell(
+                partition.topicId(), partition.partition(), new PartitionCommand.HandOver(others(partition)));
     }
 
     /** Also what nobody else can lead any more: it is deleted, or the others are gone. */
@@ -76,18 +80,14 @@ final class HandOver {
                 || others(partition).isEmpty();
     }
 
-    private record Led(TopicPartition partition, ActorRef<PartitionCommand> actor, List<Integer> others) {}
-
     /** What this node leads and another live one could. */
-    private List<Led> led() {
-        List<Led> all = new ArrayList<>();
+    private List<TopicPartition> led() {
+        List<TopicPartition> all = new ArrayList<>();
         parts.partitions.forEachReplica((handle, actor) -> {
             TopicPartition partition = handle.partition();
-            if (parts.partitions.leader(partition.topicId(), partition.partition()) == handle) {
-                List<Integer> others = others(partition);
-                if (!others.isEmpty()) {
-                    all.add(new Led(partition, actor, others));
-                }
+            if (parts.partitions.leader(partition.topicId(), partition.partition()) == handle
+                    && !others(partition).isEmpty()) {
+                all.add(partition);
             }
         });
         return all;

@@ -203,12 +203,17 @@ final class LeaderFetches implements LinkTraffic<FetchedPart> {
             LOG.warn("fetching from broker {} was interrupted, retrying: {}", link.broker(), reason);
             sink.unreachable(link.broker());
         }
-        List<ReplicaKey> sent = armed.keySet().stream()
-                .filter(key -> !unsent.contains(key) && !catchingUp.isWaiting(key))
+        List<ReplicaKey> affected = armed.keySet().stream()
+                .filter(key -> (!unsent.contains(key) || isOfCandidate(key)) && !catchingUp.isWaiting(key))
                 .toList();
-        unsent.addAll(sent);
-        sent.forEach(key -> sink.interrupted(key, link.broker()));
+        unsent.addAll(affected);
+        affected.forEach(key -> sink.interrupted(key, link.broker()));
         return true;
+    }
+
+    /** A candidate must not wait for the connection, because its partition has no leader meanwhile. */
+    private boolean isOfCandidate(ReplicaKey key) {
+        return armed.get(key).source() != ReplicaMessage.Fetch.LEADER;
     }
 
     @Override

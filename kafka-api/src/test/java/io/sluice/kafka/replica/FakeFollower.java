@@ -56,6 +56,15 @@ final class FakeFollower implements ReplicaFetches.Sink {
         return fetch;
     }
 
+    void fetchAsCandidate(ReplicaKey key, int source) {
+        long session = 77;
+        fetches.fetch(
+                source,
+                key,
+                new ReplicaMessage.Fetch(
+                        FakeReplicas.EPOCH, 1, lastNumber.incrementAndGet(), session, 0, -1, false, false, 0));
+    }
+
     /** All records that have come. */
     byte[] copy(ReplicaKey key) {
         ByteArrayOutputStream copy = copies.get(key);

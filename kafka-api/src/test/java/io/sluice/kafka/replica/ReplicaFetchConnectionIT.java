@@ -59,6 +59,20 @@ class ReplicaFetchConnectionIT extends ReplicaFetchFixture {
     }
 
     @Test
+    void aCandidateIsToldThatItsFetchCannotBeSent() throws Exception {
+        // Given
+        ReplicaKey key = replicas.partition(0);
+        address = closedPort();
+        fetcher(LIMITS);
+
+        // When
+        follower.fetchAsCandidate(key, LEADER);
+
+        // Then
+        Awaitility.await().untilAsserted(() -> assertThat(follower.interrupted).contains(key));
+    }
+
+    @Test
     void anAddressThatIsNotKnownYetIsLookedUpAgain() throws Exception {
         // Given
         ReplicaKey key = replicas.partition(0);
