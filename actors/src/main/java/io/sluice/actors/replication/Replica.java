@@ -70,7 +70,7 @@ final class Replica {
 
     ReplicaMessage.Promise promise(int epoch, long number, int synced) {
         long end = log.endOffset();
-        int vouched = suspect && end > 0 ? rules.syncedOfSuspect(synced, log.epochAt(end)) : synced;
+        int vouched = end > 0 ? rules.promisedSynced(synced, log.epochAt(end), suspect) : synced;
         return new ReplicaMessage.Promise(epoch, number, session, vouched, end, suspect);
     }
 

@@ -30,9 +30,12 @@ class ReplicaRules {
         return promise.suspect() && promise.logEnd() == 0 ? -1 : promise.synced();
     }
 
-    /** The state of a suspect replica may have outlived its records, so its promise names the epoch that the log still has. */
-    int syncedOfSuspect(int remembered, int lastEpochInLog) {
-        return Math.min(remembered, lastEpochInLog);
+    /**
+     * The epoch that a promise names. A log is complete up to the epoch of its last record, also while its state lags behind in the middle of a
+     * copy. The state of a suspect replica may have outlived its records, so only its log counts.
+     */
+    int promisedSynced(int remembered, int lastEpochInLog, boolean suspect) {
+        return suspect ? lastEpochInLog : Math.max(remembered, lastEpochInLog);
     }
 
     /** Whom an election without a trusted majority asks besides the voters. One of them may have the only intact log. */

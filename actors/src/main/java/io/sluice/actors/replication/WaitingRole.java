@@ -60,7 +60,7 @@ final class WaitingRole extends ReplicaRole {
         }
     }
 
-    /** The candidate may have given up. It ignores the request while it campaigns or leads, as no other voter would. */
+    /** The candidate may have given up. It ignores the request while it campaigns or leads, but another voter would depose it. */
     @Override
     void handOver(List<Integer> order) {
         if (order.contains(candidate)) {

@@ -97,8 +97,8 @@ public enum Mistake {
 
     BELIEVES_THE_STATE_OF_A_TORN_LOG(new ReplicaRules() {
         @Override
-        int syncedOfSuspect(int remembered, int lastEpochInLog) {
-            return remembered;
+        int promisedSynced(int remembered, int lastEpochInLog, boolean suspect) {
+            return super.promisedSynced(remembered, lastEpochInLog, false);
         }
     }),
 

@@ -12,6 +12,8 @@ import io.sluice.log.TierMark;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replicas that may have lost what they had acknowledged. */
 class SuspectReplicaTest {
@@ -105,6 +107,29 @@ class SuspectReplicaTest {
         // Then
         assertThat(effects)
                 .startsWith(new ReplicaEffect.UncleanElection(FLOOR, 1, 5), new ReplicaEffect.BecomeLeader(FLOOR, 5));
+    }
+
+    /** With its stored epoch it would lose to a torn log that has only the first of its records. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anUnfinishedCopyCompetesWithTheEpochOfItsLastRecord(boolean suspect) {
+        // Given a follower that has copied epoch 2, but not yet reached the start of epoch 5
+        log.grow(0, 1);
+        ReplicaState monday = new ReplicaState(5, 0, 0, DISK, MONDAY);
+        UUID today = suspect ? TUESDAY : MONDAY;
+        ReplicaCore core = rig.core(THREE, 1, monday, new ReplicaOrigin(DISK, today, true, false));
+        ReplicaMessage.Fetch fetch =
+                (ReplicaMessage.Fetch) sent(core.receive(2, new ReplicaMessage.Leading(5, 9, 0)), 2);
+        core.receive(2, new ReplicaMessage.Records(5, fetch.number(), 1, 3, 0, false, TierMark.NONE));
+        log.grow(2, 2);
+        core.appended(3);
+
+        // When
+        core.receive(3, new ReplicaMessage.Prepare(6, 99, 0));
+
+        // Then
+        assertThat(sent(core.persisted(core.state()), 3))
+                .isEqualTo(new ReplicaMessage.Promise(6, 99, 0, 2, 3, suspect));
     }
 
     @Test

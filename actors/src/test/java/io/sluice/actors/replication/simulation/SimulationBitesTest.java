@@ -19,9 +19,9 @@ class SimulationBitesTest {
 
     /** Where the rare mistakes showed last. The search begins there, so a stale entry only costs time. */
     private static final Map<Mistake, Long> FIRST_SEEDS = Map.of(
-            Mistake.TAKES_LATE_ANSWERS, 944L,
+            Mistake.TAKES_LATE_ANSWERS, 1_142L,
             Mistake.HELPS_OLDER_SETS, 1_402L,
-            Mistake.REDUCES_A_SET_THAT_IS_NOT_IN_FORCE, 425L,
+            Mistake.REDUCES_A_SET_THAT_IS_NOT_IN_FORCE, 807L,
             Mistake.REDUCES_TO_WHOEVER_IS_LEFT, 807L);
 
     @ParameterizedTest
