@@ -31,7 +31,7 @@ class RollingRestartIT {
                         .set("offsets.topic.num.partitions", 6)
                         .set("transaction.state.log.num.partitions", 6));
         cluster.start();
-        try (var workload = Workload.start(new Workload.Options(cluster.bootstrap(), "orders", 3, 3, 2, 1))) {
+        try (var workload = Workload.startPatient(new Workload.Options(cluster.bootstrap(), "orders", 3, 3, 2, 1))) {
             workload.awaitCommits(WITHIN);
             workload.startTransactions();
 
@@ -56,11 +56,11 @@ class RollingRestartIT {
         workload.awaitTransactions(WITHIN);
     }
 
-    /** The workload fails if a patient producer loses a send. The impatient one may, because a starved machine needs more than its four seconds. */
     private static void assertNothingWentWrong(TestCluster cluster, Workload workload) throws Exception {
         Verdict verdict = workload.finish();
         System.out.println(verdict);
         assertThat(verdict.clean()).as("%s", verdict).isTrue();
+        assertThat(workload.failedSends()).as("failed sends").isZero();
         assertThat(cluster.nodes())
                 .extracting(TestNode::starts)
                 .as("starts of each node")

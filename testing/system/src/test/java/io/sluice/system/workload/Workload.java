@@ -85,11 +85,11 @@ public final class Workload implements AutoCloseable {
     private final List<SingleWriter> writers = new ArrayList<>();
     private final List<SteppingClient> others = new ArrayList<>();
 
-    private Workload(Options options) {
+    private Workload(Options options, boolean allPatient) {
         this.options = options;
         for (int i = 1; i <= 3; i++) {
             producers.add(new RecordingProducer(
-                    "p" + i, options, recorder, i > 1, RECORDS_A_SECOND, options.seed() * 31 + i));
+                    "p" + i, options, recorder, allPatient || i > 1, RECORDS_A_SECOND, options.seed() * 31 + i));
         }
         readers.add(new RecordingReader("r1", IsolationLevel.READ_UNCOMMITTED, options, recorder));
         readers.add(new RecordingReader("r2", IsolationLevel.READ_COMMITTED, options, recorder));
@@ -109,8 +109,18 @@ public final class Workload implements AutoCloseable {
     /** The same, with more settings of the topic. */
     public static Workload start(Options options, Map<String, String> settings)
             throws InterruptedException, ExecutionException {
+        return start(options, settings, false);
+    }
+
+    /** Starts it without the impatient producer's limit of four seconds, which a starved machine exceeds. */
+    public static Workload startPatient(Options options) throws InterruptedException, ExecutionException {
+        return start(options, Map.of(), true);
+    }
+
+    private static Workload start(Options options, Map<String, String> settings, boolean allPatient)
+            throws InterruptedException, ExecutionException {
         createTopic(options, options.topic(), settings);
-        var workload = new Workload(options);
+        var workload = new Workload(options, allPatient);
         workload.clients().forEach(Client::start);
         return workload;
     }
