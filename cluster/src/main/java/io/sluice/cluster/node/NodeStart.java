@@ -142,6 +142,9 @@ public final class NodeStart {
                 .toCompletableFuture();
         return CompletableFuture.anyOf(ready, failed)
                 .thenRun(node::started)
+                // Requests for groups must be retried until the sinks are known, so the node tries once before it
+                // reports.
+                .thenCompose(_ -> parts.security.sinkGroups().loaded().<Void>handle((_, _) -> null))
                 .handle((nothing, failure) -> failure == null
                         ? CompletableFuture.<Void>completedFuture(null)
                         : node.stop().<Void>thenCompose(stopped -> CompletableFuture.failedFuture(cause(failure))))

@@ -77,7 +77,9 @@ public final class RecordProducer {
     }
 
     static void require(Access access, String action, Operation operation, Resource resource) {
-        if (!access.check(action, operation, resource)) {
+        if (access.isUndecided(operation, resource)) {
+            throw new ProduceException(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, Access.UNDECIDED);
+        } else if (!access.check(action, operation, resource)) {
             ErrorCode error = switch (resource.type()) {
                 case GROUP -> ErrorCode.GROUP_AUTHORIZATION_FAILED;
                 case TRANSACTIONAL_ID -> ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;

@@ -12,6 +12,7 @@ import io.sluice.cluster.Node;
 import io.sluice.cluster.group.GroupLags;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.security.UserText;
+import io.sluice.cluster.security.acl.SinkGroups;
 import io.sluice.log.ErrorCode;
 import java.util.HashMap;
 import java.util.List;
@@ -39,10 +40,10 @@ public record GroupReaders(Node node, GroupCoordinatorService coordinators) impl
         if (named.size() < partitions.size()) {
             return CompletableFuture.failedStage(new IllegalStateException("the nodes know different topics"));
         }
-        return node.security()
-                .sinksLoaded()
-                .thenCompose(loaded -> coordinators.readings(
-                        shard, named, group -> !node.security().sinksOf(group).isEmpty()))
+        SinkGroups sinks = node.security().sinkGroups();
+        return sinks.loaded()
+                .thenCompose(_ -> coordinators.readings(
+                        shard, named, group -> !sinks.sinksOf(group).isEmpty()))
                 .thenComposeAsync(readings -> GroupLags.all(readings.stream()
                         .map(reading -> need(reading, named.get(reading.partition())))
                         .toList()));

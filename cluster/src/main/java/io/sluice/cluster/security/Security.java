@@ -13,10 +13,10 @@ import io.sluice.cluster.security.acl.Access;
 import io.sluice.cluster.security.acl.Authorizer;
 import io.sluice.cluster.security.acl.DeadLetterSources;
 import io.sluice.cluster.security.acl.EngineRights;
+import io.sluice.cluster.security.acl.SinkGroups;
 import io.sluice.cluster.tls.TlsSource;
 import java.time.InstantSource;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -40,8 +40,7 @@ public final class Security implements AutoCloseable {
     private final DeadLetterSources deadLetters;
     private final CredentialChecks checks;
     private final DerivedLogins derivedLogins;
-    private volatile Function<String, List<String>> sinks = group -> List.of();
-    private volatile Supplier<CompletionStage<?>> sinksLoaded = () -> CompletableFuture.completedFuture(null);
+    private volatile SinkGroups sinkGroups = SinkGroups.NONE;
     private ClusterSecret localSecret;
 
     /** @param tls the certificates of a listener that uses TLS */
@@ -98,24 +97,13 @@ public final class Security implements AutoCloseable {
         return derivedLogins;
     }
 
-    /** Closes the group of each sink to all other clients. The function names the sinks of a group, and must not block. */
-    public void reserveGroupsOf(Function<String, List<String>> sinks) {
-        this.sinks = sinks;
+    /** Closes the group of each sink to all other clients. */
+    public void reserve(SinkGroups groups) {
+        sinkGroups = groups;
     }
 
-    /** @param loaded completes once {@link #sinksOf} knows the stored sinks, and fails if they can't be read */
-    public void loadSinksWith(Supplier<CompletionStage<?>> loaded) {
-        this.sinksLoaded = loaded;
-    }
-
-    /** A node that has just started knows no sink yet. */
-    public CompletionStage<?> sinksLoaded() {
-        return sinksLoaded.get();
-    }
-
-    /** The sinks that read in this group. */
-    public List<String> sinksOf(String group) {
-        return sinks.apply(group);
+    public SinkGroups sinkGroups() {
+        return sinkGroups;
     }
 
     /**
@@ -126,7 +114,7 @@ public final class Security implements AutoCloseable {
         Session judged = session.identity().job().orElse(null) instanceof Job.Query query
                 ? new Session(session.identity(), query.address(), session.listener())
                 : session;
-        var engines = new EngineRights(session.identity(), metadata, this::sinksOf);
+        var engines = new EngineRights(session.identity(), metadata, this::sinkGroups);
         return new Access(judged, authorizer, engines, deadLetters, audit);
     }
 

@@ -107,7 +107,7 @@ class DerivedLoginsTest {
             """)
     void eachClientHasItsOwnRights(String who, ResourceType type, String name, String expected) {
         createTopics(true);
-        node.security.reserveGroupsOf(group -> Set.of("connect-a", "named").contains(group) ? List.of("a") : List.of());
+        node.security.reserve(group -> Set.of("connect-a", "named").contains(group) ? List.of("a") : List.of());
         node.replay(new MetadataRecord.AclAdded(Acl.allow(ANN, Operation.READ, Resource.group("named"))));
         allowAll(Principal.user("wildcard"));
         allowAll(CONNECT.principal());

@@ -78,9 +78,11 @@ public interface Caller {
         return access().allows(operation, resource);
     }
 
-    /** Throws a 403 problem if the right is missing. Call it before the resource is looked up. */
+    /** Throws a 403 problem if the right is missing, or a 503 if it is not known yet. Call it before the resource is looked up. */
     default void require(Operation operation, Resource resource) {
-        if (!access().check(action(), operation, resource)) {
+        if (access().isUndecided(operation, resource)) {
+            throw Problem.of(ProblemKind.NO_LEADER, Access.UNDECIDED).asException();
+        } else if (!access().check(action(), operation, resource)) {
             throw Problem.of(ProblemKind.FORBIDDEN, access().denial(operation, resource))
                     .asException();
         }

@@ -24,6 +24,7 @@ import io.sluice.http.grant.GrantedReads;
 import io.sluice.http.query.QuerySource;
 import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Caller;
+import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.socket.frame.ClientFrame;
 import io.sluice.http.socket.frame.FrameCodec;
@@ -32,6 +33,7 @@ import io.sluice.http.socket.frame.FrameException;
 import io.sluice.http.socket.frame.From;
 import io.sluice.http.socket.frame.Projection;
 import io.sluice.http.socket.frame.ServerFrame;
+import io.sluice.log.ErrorCode;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -166,10 +168,16 @@ final class SocketLogic extends GuardedLogic {
         if (!admits(frame.id(), false)) {
             return;
         }
-        Optional<String> denial = denial(frame);
-        if (denial.isPresent()) {
-            effects.add(new SocketEffect.Send(
-                    new ServerFrame.Error(frame.id(), FrameError.FORBIDDEN.name(), denial.get(), true)));
+        Optional<ServerFrame.Error> error = refusal(frame)
+                .map(problem -> new ServerFrame.Error(
+                        frame.id(),
+                        problem.kind().isPassing()
+                                ? ErrorCode.COORDINATOR_NOT_AVAILABLE.name()
+                                : FrameError.FORBIDDEN.name(),
+                        problem.detail(),
+                        true));
+        if (error.isPresent()) {
+            effects.add(new SocketEffect.Send(error.get()));
         } else if (frame.from() instanceof From.Share share) {
             queues.subscribe(frame, share, decoder(frame.projection()));
         } else {
@@ -177,8 +185,12 @@ final class SocketLogic extends GuardedLogic {
         }
     }
 
-    /** The reason why the client may not have a subscription. It looks nothing up, so it does not reveal what exists. */
     private Optional<String> denial(ClientFrame.Subscribe frame) {
+        return refusal(frame).map(Problem::detail);
+    }
+
+    /** The reason why the client may not have a subscription. It looks nothing up, so it does not reveal what exists. */
+    private Optional<Problem> refusal(ClientFrame.Subscribe frame) {
         try {
             requireGranted(frame.topics(), frame.projection());
             if (caller().grant().isPresent() && !(frame.from() instanceof From.At)) {
@@ -191,7 +203,7 @@ final class SocketLogic extends GuardedLogic {
             frame.topics().forEach(topic -> caller().require(Operation.READ, Resource.topic(topic.topic())));
             return Optional.empty();
         } catch (ProblemException denied) {
-            return Optional.of(denied.problem().detail());
+            return Optional.of(denied.problem());
         }
     }
 

@@ -32,7 +32,8 @@ record Check(Access access, String api, short version, MetadataImage image) {
     }
 
     Optional<Denial> group(Operation operation, String id) {
-        return on(operation, Resource.group(id));
+        Resource group = Resource.group(id);
+        return access.isUndecided(operation, group) ? Optional.of(Denial.UNDECIDED) : on(operation, group);
     }
 
     Optional<Denial> transaction(Operation operation, String id) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.access;
 
+import io.sluice.cluster.security.acl.Access;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.ResourceType;
 import io.sluice.log.ErrorCode;
@@ -9,6 +10,7 @@ import io.sluice.log.ErrorCode;
 record Denial(short code, String message) {
     static final Denial UNKNOWN_TOPIC = new Denial(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "The topic does not exist");
     static final Denial UNKNOWN_TOPIC_ID = new Denial(ErrorCode.UNKNOWN_TOPIC_ID, "No topic has this id");
+    static final Denial UNDECIDED = new Denial(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, Access.UNDECIDED);
 
     private Denial(ErrorCode error, String message) {
         this(error.code(), message);

@@ -8,6 +8,8 @@ import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.RequestContext;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.protocol.ApiMessage;
 
@@ -18,17 +20,11 @@ record GuardedHandler<Q extends ApiMessage, R extends ApiMessage>(ApiRule rule, 
      * These guards apply to every client. Whoever leads an engine's group or sends its assignment receives the requests
      * of the workers, with their token. The other requests would lock the workers out, or change their progress.
      */
-    private static final Set<ApiRule> PROTECT_ENGINES = Set.of(
-            ApiRule.JOIN_GROUP,
-            ApiRule.SYNC_GROUP,
-            ApiRule.LEAVE_GROUP,
-            ApiRule.CONSUMER_GROUP_HEARTBEAT,
-            ApiRule.SHARE_GROUP_HEARTBEAT,
-            ApiRule.STREAMS_GROUP_HEARTBEAT,
-            ApiRule.OFFSET_COMMIT,
-            ApiRule.OFFSET_DELETE,
-            ApiRule.DELETE_GROUPS,
-            ApiRule.INIT_PRODUCER_ID);
+    private static final Set<ApiRule> PROTECT_ENGINES = Stream.of(ApiRule.values())
+            .filter(rule -> rule == ApiRule.INIT_PRODUCER_ID
+                    || rule.rights.contains(Right.READ_GROUP)
+                    || rule.rights.contains(Right.DELETE_GROUP))
+            .collect(Collectors.toUnmodifiableSet());
 
     @Override
     @SuppressWarnings("unchecked") // guard, handler and messages have the same API key

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.cluster.node.Calendar;
 import io.sluice.cluster.retention.Holdup;
+import io.sluice.cluster.security.acl.SinkGroups;
 import io.sluice.kafka.testing.Cluster;
 import io.sluice.testing.NodeSettings;
 import io.sluice.testing.node.Readiness;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -92,8 +94,8 @@ class DefaultRetentionIT {
         write("sink", Duration.ZERO);
         commit("named", "sink");
         cluster.nodes()
-                .forEach(node -> node.security()
-                        .reserveGroupsOf(group -> group.equals("named") ? List.of("archive") : List.of()));
+                .forEach(node ->
+                        node.security().reserve(group -> group.equals("named") ? List.of("archive") : List.of()));
 
         pass(9);
 
@@ -107,16 +109,24 @@ class DefaultRetentionIT {
         commit("named", "sink");
         var asked = new AtomicInteger();
         cluster.nodes()
-                .forEach(node -> node.security().loadSinksWith(() -> {
-                    asked.incrementAndGet();
-                    return CompletableFuture.failedFuture(new IllegalStateException("not read yet"));
+                .forEach(node -> node.security().reserve(new SinkGroups() {
+                    @Override
+                    public List<String> sinksOf(String group) {
+                        return List.of();
+                    }
+
+                    @Override
+                    public CompletionStage<?> loaded() {
+                        asked.incrementAndGet();
+                        return CompletableFuture.failedFuture(new IllegalStateException("not read yet"));
+                    }
                 }));
 
         pass(9);
 
         await().until(() -> asked.get() > 10);
         assertThat(start("sink")).isZero();
-        cluster.nodes().forEach(node -> node.security().loadSinksWith(() -> CompletableFuture.completedFuture(null)));
+        cluster.nodes().forEach(node -> node.security().reserve(SinkGroups.NONE));
         await().until(() -> start("sink") == 3);
     }
 

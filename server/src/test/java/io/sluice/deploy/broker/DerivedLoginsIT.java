@@ -12,7 +12,6 @@ import io.sluice.cluster.security.DerivedLogins;
 import io.sluice.cluster.security.EngineClaim;
 import io.sluice.cluster.share.queue.QueueService;
 import io.sluice.testing.NodeSettings;
-import io.sluice.testing.Patience;
 import io.sluice.testing.TestCertificate;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -45,8 +44,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kafka's own clients with derived logins, on listeners without SASL. */
 @Tag("slow")
@@ -120,31 +117,6 @@ class DerivedLoginsIT {
                 .hasCauseInstanceOf(SaslAuthenticationException.class);
         assertThatThrownBy(() -> write(with(engine(), "sasl.mechanism", "SCRAM-SHA-256"), CONFIGS))
                 .hasCauseInstanceOf(IllegalSaslStateException.class);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"127.0.0.1:0", "none"})
-    void everyNodeGuardsTheGroupOfASink(String http) throws Exception {
-        start(Map.of("sluice.http.listen", http));
-        claim();
-        try (var producer = new KafkaProducer<>(
-                new HashMap<>(with(engine(), "enable.idempotence", "false")),
-                new StringSerializer(),
-                new StringSerializer())) {
-            String sink = "{\"properties\": {\"topics\": \"orders\", \"consumer.override.group.id\": \"own\"}}";
-            producer.send(new ProducerRecord<>(CONFIGS, "connector-archive", sink))
-                    .get();
-        }
-
-        await().untilAsserted(() ->
-                assertThat(broker.node().security().sinksOf("own")).containsExactly("archive"));
-
-        assertThat(broker.node().security().sinksLoaded()).succeedsWithin(Patience.WITHIN);
-        try (Admin admin = Admin.create(new HashMap<>(anonymous()))) {
-            assertThatThrownBy(() ->
-                            admin.deleteConsumerGroups(List.of("own")).all().get())
-                    .hasCauseInstanceOf(GroupAuthorizationException.class);
-        }
     }
 
     @Test

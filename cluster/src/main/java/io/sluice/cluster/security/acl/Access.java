@@ -18,6 +18,9 @@ import java.util.List;
  * <p>Use {@link #check} for what the client asked for by name: it writes the audit log. Use {@link #allows} to filter a list.
  */
 public final class Access {
+    /** The sentence for a client that must retry because of {@link #isUndecided}. */
+    public static final String UNDECIDED = "This node has not read yet which groups belong to sinks: try again.";
+
     /** The cache has a fixed size because clients choose the names. A power of two. */
     private static final int CACHE_SLOTS = 64;
 
@@ -93,6 +96,14 @@ public final class Access {
 
     public boolean allows(Operation operation, Resource resource) {
         return operation.isIn(allowed(resource));
+    }
+
+    /**
+     * Whether a right is not known yet, because the node has just started and a sink may own the group. Ask this before
+     * {@link #check}, and answer with a retriable error.
+     */
+    public boolean isUndecided(Operation operation, Resource resource) {
+        return (operation == Operation.READ || operation == Operation.DELETE) && engines.mayBeOfUnknownSink(resource);
     }
 
     /**

@@ -12,7 +12,7 @@ import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.security.Identity;
 import io.sluice.cluster.security.Job;
 import java.util.List;
-import java.util.function.Function;
+import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
 /**
@@ -34,17 +34,16 @@ public final class EngineRights {
 
     private final Identity identity;
     private final Supplier<? extends MetadataImage> metadata;
-    private final Function<String, List<String>> sinksOf;
+    private final Supplier<SinkGroups> sinkGroups;
 
     /** The rights on a node that knows no sinks. */
     public EngineRights(Identity identity, Supplier<? extends MetadataImage> metadata) {
-        this(identity, metadata, group -> List.of());
+        this(identity, metadata, () -> SinkGroups.NONE);
     }
 
-    /** @param sinksOf names the sinks that read in a group */
     public EngineRights(
-            Identity identity, Supplier<? extends MetadataImage> metadata, Function<String, List<String>> sinksOf) {
-        this.sinksOf = sinksOf;
+            Identity identity, Supplier<? extends MetadataImage> metadata, Supplier<SinkGroups> sinkGroups) {
+        this.sinkGroups = sinkGroups;
         this.identity = identity;
         this.metadata = metadata;
     }
@@ -67,7 +66,15 @@ public final class EngineRights {
 
     /** The sinks whose positions are in this group. */
     List<String> sinks(Resource resource) {
-        return resource.type() == ResourceType.GROUP ? sinksOf.apply(resource.name()) : List.of();
+        return resource.type() == ResourceType.GROUP ? sinkGroups.get().sinksOf(resource.name()) : List.of();
+    }
+
+    /** Whether the resource may be the group of a sink that this node has not read yet. An engine's groups never are. */
+    boolean mayBeOfUnknownSink(Resource resource) {
+        return resource.type() == ResourceType.GROUP
+                && sinkGroups.get().loaded().toCompletableFuture().state() != Future.State.SUCCESS
+                && owner(resource) == null
+                && !isOfQuery(resource);
     }
 
     /** Whether the names of queries are reserved. Rights change when this does. */

@@ -60,8 +60,7 @@ public final class ConnectService implements Service.Instance {
                 context);
         this.proxy = new EngineProxy(engine, context.system(), Json.MAPPER);
         this.stored = new StoredConnectors(node, context);
-        node.security().reserveGroupsOf(stored::sinksOf);
-        node.security().loadSinksWith(stored::loaded);
+        node.security().reserve(stored);
         this.restarter = new TaskRestarter(node, proxy, context);
         this.mirrorAges = new MirrorAges(proxy, context);
         this.health = new ConnectorHealth(node, proxy, mirrorAges::warnings, context);
@@ -117,6 +116,7 @@ public final class ConnectService implements Service.Instance {
 
     /** Not at each record: the topic also has connectors that were deleted long ago, and they must start no worker. */
     private void check() {
+        stored.loaded();
         engine.setNeeded(node.httpAddress().isPresent() && !stored.known().isEmpty());
         restarter.check(stored.known().keySet());
         health.check(stored.known());

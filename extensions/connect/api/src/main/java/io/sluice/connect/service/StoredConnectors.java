@@ -4,6 +4,7 @@ package io.sluice.connect.service;
 import io.sluice.actors.subscription.SubscriptionEvent;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.security.EngineResources;
+import io.sluice.cluster.security.acl.SinkGroups;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.ServiceContext;
 import io.sluice.engine.node.TopicFollower;
@@ -17,10 +18,11 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
 /** The connectors of the cluster, by name. The node follows Connect's configuration topic for them. Thread-safe. */
-public final class StoredConnectors {
+public final class StoredConnectors implements SinkGroups {
     private static final String TOPIC = EngineResources.CONNECT_CONFIGS.topic();
     private static final long CATCH_UP_MS = 5_000;
 
@@ -30,10 +32,14 @@ public final class StoredConnectors {
     private final TopicFollower follower;
     private final ConfigRecords records = new ConfigRecords();
     private final List<Waiter> waiters = new ArrayList<>();
+    private final AtomicReference<CompletableFuture<Void>> loading =
+            new AtomicReference<>(CompletableFuture.failedFuture(unreadable()));
     private volatile SortedMap<String, StoredConnector> known = Collections.emptySortedMap();
     private volatile Map<String, List<String>> sinksByGroup = Map.of();
     private volatile long nextOffset;
-    private volatile boolean isLoaded;
+
+    /** Before the node is ready, its metadata may lack the topic. */
+    private volatile boolean isStarted;
 
     public StoredConnectors(Node node, ServiceContext context) {
         this.node = node;
@@ -46,6 +52,7 @@ public final class StoredConnectors {
     }
 
     /** The {@linkplain #known known} sinks that keep their positions in this group. */
+    @Override
     public List<String> sinksOf(String group) {
         return sinksByGroup.getOrDefault(group, List.of());
     }
@@ -63,17 +70,24 @@ public final class StoredConnectors {
         });
     }
 
-    /** Completes once this node has read the topic to its end, and fails until then. */
+    /** Completes once this node has read the topic to its end. All callers share one attempt. */
+    @Override
     public CompletionStage<?> loaded() {
-        if (isLoaded) {
-            return CompletableFuture.completedFuture(null);
+        CompletableFuture<Void> last = loading.get();
+        if (!isStarted || !last.isCompletedExceptionally()) {
+            return last;
         }
-        return catchUp().thenAccept(reached -> {
-            if (!reached) {
-                throw unreadable();
-            }
-            isLoaded = follower.hasTopic();
-        });
+        var next = new CompletableFuture<Void>();
+        if (loading.compareAndSet(last, next)) {
+            catchUp().whenComplete((reached, failure) -> {
+                if (failure == null && reached) {
+                    next.complete(null);
+                } else {
+                    next.completeExceptionally(unreadable());
+                }
+            });
+        }
+        return loading.get();
     }
 
     private CompletionStage<Boolean> catchUp() {
@@ -94,6 +108,7 @@ public final class StoredConnectors {
     /** See {@link TopicFollower#start}. */
     public void start(Service.Scheduler scheduler, Runnable check) {
         follower.start(scheduler, this::apply, check);
+        isStarted = true;
     }
 
     public void close() {
