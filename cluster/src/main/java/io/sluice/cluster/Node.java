@@ -32,6 +32,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What a running node offers to the protocols on top of it. Every method may be called from any thread and none blocks. */
 public interface Node extends ClusterView {
@@ -123,7 +124,12 @@ public interface Node extends ClusterView {
     }
 
     /** The first part of a running service that has this type. */
-    <T> Optional<T> findService(Class<T> type);
+    default <T> Optional<T> findService(Class<T> type) {
+        return services(type).findFirst();
+    }
+
+    /** All parts of the running services that have this type. */
+    <T> Stream<T> services(Class<T> type);
 
     /** The keys with which this node and the other members prove themselves to each other. */
     LinkKeys linkKeys();

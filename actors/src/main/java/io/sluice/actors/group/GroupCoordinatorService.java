@@ -147,7 +147,7 @@ public final class GroupCoordinatorService implements LeaderService, GroupCoordi
                 (error, groups) -> reply.accept(new GroupResponse.Listed(error, groups)));
     }
 
-    /** The groups of one partition of {@link #TOPIC} that have one of these types. Unlike {@link #list}, it fails if that coordinator is not here. */
+    @Override
     public void listIn(int partition, Set<String> types, Consumer<GroupResponse.Listed> reply) {
         coordinators.ask(
                 partition,

@@ -41,6 +41,9 @@ public interface GroupCoordinators {
      */
     void list(Set<String> states, Set<String> types, Consumer<GroupResponse.Listed> reply);
 
+    /** The groups of one partition of {@link #TOPIC} that have one of these types. Unlike {@link #list}, it fails if that coordinator is not here. */
+    void listIn(int partition, Set<String> types, Consumer<GroupResponse.Listed> reply);
+
     /**
      * Ends a transaction in a partition of {@link #TOPIC}. The reply comes when the marker is committed and the offsets have taken effect.
      *

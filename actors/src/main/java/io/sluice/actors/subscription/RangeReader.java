@@ -28,15 +28,25 @@ public final class RangeReader {
     /** An offset may be written anew in a later epoch. */
     private record Log(Object readers, int leaderEpoch) {}
 
-    private final SubscriptionEngine engine;
+    /** Where the replicas of a partition are, and how each is read. */
+    public interface Replicas {
+        PartitionDirectory directory();
+
+        /** Null if this node has no open replica. */
+        ReaderSource local(SubscribedPartition partition, Isolation isolation);
+
+        ReaderSource remote(SubscribedPartition partition, Isolation isolation, PartitionDirectory.Leader leader);
+    }
+
+    private final Replicas replicas;
     private final SubscribedPartition partition;
     private final Executor executor;
     private final Executor later;
     private final RecentReads recent;
     private final RecentReads.Slot latest;
 
-    RangeReader(SubscriptionEngine engine, SubscribedPartition partition, Executor executor, RecentReads recent) {
-        this.engine = engine;
+    RangeReader(Replicas replicas, SubscribedPartition partition, Executor executor, RecentReads recent) {
+        this.replicas = replicas;
         this.partition = partition;
         this.executor = executor;
         this.recent = recent;
@@ -127,13 +137,15 @@ public final class RangeReader {
 
     private ReaderSource source(
             PartitionDirectory.Leader leader, long offset, Isolation isolation, boolean followerWillDo) {
-        PartitionHandle handle =
-                engine.directory().handle(partition.topicId(), partition.name().partition());
+        PartitionHandle handle = replicas.directory()
+                .handle(partition.topicId(), partition.name().partition());
         // The leader has downloaded the tiered records that it has locked. A follower would download them again.
         if (handle != null && (handle.leads() || (followerWillDo && !isOnlyInStore(handle.view(), offset)))) {
-            return engine.local(partition, isolation);
+            return replicas.local(partition, isolation);
         }
-        return leader.broker() == SubscriptionException.NO_BROKER ? null : engine.remote(partition, isolation, leader);
+        return leader.broker() == SubscriptionException.NO_BROKER
+                ? null
+                : replicas.remote(partition, isolation, leader);
     }
 
     private static boolean isOnlyInStore(LogView view, long offset) {
@@ -153,6 +165,6 @@ public final class RangeReader {
     }
 
     private PartitionDirectory.Leader leader() {
-        return engine.directory().leader(partition.topicId(), partition.name().partition());
+        return replicas.directory().leader(partition.topicId(), partition.name().partition());
     }
 }

@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** {@link Subscriptions} of one node: what all of them share. Thread-safe. */
-public final class SubscriptionEngine implements Subscriptions {
+public final class SubscriptionEngine implements Subscriptions, RangeReader.Replicas {
     private final PartitionDirectory directory;
     private final RemoteLogs remote;
     private final GroupAccess groups;
@@ -176,7 +176,8 @@ public final class SubscriptionEngine implements Subscriptions {
     }
 
     /** A replica of this node; null if there is none now. */
-    ReaderSource local(SubscribedPartition partition, Isolation isolation) {
+    @Override
+    public ReaderSource local(SubscribedPartition partition, Isolation isolation) {
         PartitionHandle handle =
                 directory.handle(partition.topicId(), partition.name().partition());
         return handle == null || handle.isClosed()
@@ -201,7 +202,8 @@ public final class SubscriptionEngine implements Subscriptions {
      *
      * @throws SubscriptionException if this node can't read from others
      */
-    ReaderSource remote(SubscribedPartition partition, Isolation isolation, PartitionDirectory.Leader leader) {
+    @Override
+    public ReaderSource remote(SubscribedPartition partition, Isolation isolation, PartitionDirectory.Leader leader) {
         if (remote == RemoteLogs.NONE) {
             throw SubscriptionException.notServedHere(partition.name(), leader.broker());
         }
@@ -243,7 +245,8 @@ public final class SubscriptionEngine implements Subscriptions {
         return growth;
     }
 
-    PartitionDirectory directory() {
+    @Override
+    public PartitionDirectory directory() {
         return directory;
     }
 

@@ -28,11 +28,12 @@ public interface Subscriptions {
 
     /** The budget that subscriptions share with all other readers of the node. By default, nobody shares it. */
     default ReaderMemory memory() {
-        return SubscriptionEngine.ofNothing().memory();
+        return new ReaderMemory(
+                SubscriptionSettings.DEFAULTS.memoryBytes(), System::nanoTime, new SubscriptionMeters());
     }
 
     /** Reads single batches of a partition. By default, no partition can be read. */
     default RangeReader reader(UUID topicId, PartitionName partition) {
-        return SubscriptionEngine.ofNothing().reader(topicId, partition);
+        throw new UnsupportedOperationException("these subscriptions have no partitions");
     }
 }

@@ -4,10 +4,10 @@ package io.sluice.deploy.command;
 import static io.sluice.deploy.command.TopicsCommand.ordered;
 
 import io.sluice.cluster.metadata.LossReport;
+import io.sluice.cluster.notice.DamagedRanges;
 import io.sluice.cluster.notice.Notice;
 import io.sluice.cluster.retention.Holdup;
 import io.sluice.cluster.scrub.ScrubReport;
-import io.sluice.cluster.scrub.ScrubService;
 import io.sluice.deploy.command.http.HttpAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,7 +75,7 @@ record DiskTrouble(
                         .ifPresent(entry -> Holdup.parse(entry.value()).forEach(holdups::add));
                 Optional.ofNullable(facts.get(Notice.KEY))
                         .ifPresent(entry -> Notice.parse(entry.value()).forEach(notices::add));
-                ConfigEntry count = facts.get(ScrubService.DAMAGED_RANGES);
+                ConfigEntry count = facts.get(DamagedRanges.KEY);
                 if (count != null) {
                     counts.put(Integer.valueOf(broker.name()), Long.valueOf(count.value()));
                 }

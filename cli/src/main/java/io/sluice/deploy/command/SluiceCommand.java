@@ -14,7 +14,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
@@ -24,7 +23,7 @@ import picocli.CommandLine.ScopeType;
  */
 @Command(
         name = "sluice",
-        versionProvider = SluiceCommand.Version.class,
+        versionProvider = Version.class,
         description = "An event-streaming broker that speaks Kafka's protocol.",
         synopsisSubcommandLabel = "COMMAND",
         footer = {
@@ -110,19 +109,5 @@ public final class SluiceCommand {
         line.setParameterExceptionHandler((thrown, unused) -> Failures.onWrongCall(thrown, line));
         line.setCaseInsensitiveEnumValuesAllowed(true);
         return line;
-    }
-
-    /** The version that the jar was built as. */
-    public static final class Version implements IVersionProvider {
-        @Override
-        public String[] getVersion() {
-            return new String[] {"Sluice " + text()};
-        }
-
-        /** As in {@code 0.1.0}. */
-        public static String text() {
-            String version = SluiceCommand.class.getPackage().getImplementationVersion();
-            return version == null ? "development" : version;
-        }
     }
 }

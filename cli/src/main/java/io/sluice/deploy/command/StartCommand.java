@@ -199,7 +199,7 @@ final class StartCommand implements Callable<Integer> {
         Logger log = LoggerFactory.getLogger(StartCommand.class);
         log.info(
                 "Sluice {} starts as node {}: data={} listeners={} http={} config={}",
-                SluiceCommand.Version.text(),
+                Version.text(),
                 settings.nodeId(),
                 folder(settings),
                 settings.listeners(),
@@ -250,7 +250,7 @@ final class StartCommand implements Callable<Integer> {
         boolean terminal = ProgressLine.isTerminal("out");
         boolean showsData = terminal
                 || MISTAKEN_PATH.matcher(settings.dataDirectory().toString()).find();
-        return "Sluice " + SluiceCommand.Version.text() + " ready: kafka=" + broker.bootstrap()
+        return "Sluice " + Version.text() + " ready: kafka=" + broker.bootstrap()
                 + broker.http()
                         .map(address -> " http=" + (terminal ? scheme(settings) : "") + address)
                         .orElse("")

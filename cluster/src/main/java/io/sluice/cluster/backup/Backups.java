@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.backup;
 
-import io.sluice.actors.group.GroupCoordinatorService;
 import io.sluice.actors.group.GroupCoordinators;
 import io.sluice.actors.group.GroupRequest;
 import io.sluice.actors.group.GroupResponse;
@@ -46,7 +45,7 @@ public final class Backups {
 
     private final ServiceContext node;
     private final Supplier<Tier> tier;
-    private final GroupCoordinatorService coordinators;
+    private final GroupCoordinators coordinators;
     private final BooleanSupplier isController;
     private final InstantSource clock;
     private final long intervalMs;
@@ -58,16 +57,11 @@ public final class Backups {
     private long savedOffset = -1;
     private ByteBuffer savedMetadata;
 
-    /** @param tier is not asked for until the cluster uses a store */
-    public Backups(
-            ServiceContext node,
-            Supplier<Tier> tier,
-            GroupCoordinatorService coordinators,
-            BooleanSupplier isController) {
+    public Backups(ServiceContext node, GroupCoordinators coordinators) {
         this.node = node;
-        this.tier = tier;
+        this.tier = node.tier();
         this.coordinators = coordinators;
-        this.isController = isController;
+        this.isController = node.controllers()::isHere;
         this.clock = node.steadyClock();
         this.intervalMs = node.options().settings().longValue("sluice.tier.backup.interval.ms");
     }

@@ -105,14 +105,15 @@ public final class ConfigChanges {
     boolean tiersByDefault(Map<String, String> configs) {
         return settings.booleanValue(TierChecks.DEFAULT)
                 && !configs.containsKey(TierImage.ENABLE)
-                && !new TierChecks(broker, configs).isCompacted();
+                && !new TopicTierChecks(broker, configs).isCompacted();
     }
 
     private Optional<String> tierProblem(Map<String, String> current, Map<String, String> configs) {
         boolean wasEnabled = TierImage.isEnabled(current);
-        Optional<String> obstacle =
-                !wasEnabled && TierImage.isEnabled(configs) ? TierChecks.obstacle(settings, brokers) : Optional.empty();
-        return obstacle.or(() -> new TierChecks(broker, configs).problem(wasEnabled));
+        Optional<String> obstacle = !wasEnabled && TierImage.isEnabled(configs)
+                ? TopicTierChecks.obstacle(settings, brokers)
+                : Optional.empty();
+        return obstacle.or(() -> new TopicTierChecks(broker, configs).problem(wasEnabled));
     }
 
     /** A broker's, or with {@code allBrokers} the cluster's, dynamic configuration after changes. */

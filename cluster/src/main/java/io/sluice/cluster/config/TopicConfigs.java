@@ -114,7 +114,9 @@ public final class TopicConfigs {
 
         private long local(String localKey, String totalKey) {
             long local = key(localKey).longValue();
-            return local == TierChecks.AS_TOTAL ? Math.max(-1, key(totalKey).longValue()) : local;
+            return local == TopicTierChecks.AS_TOTAL
+                    ? Math.max(-1, key(totalKey).longValue())
+                    : local;
         }
 
         private int segmentBytes() {

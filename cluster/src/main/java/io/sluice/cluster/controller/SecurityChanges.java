@@ -9,6 +9,7 @@ import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.quota.QuotaChange;
 import io.sluice.cluster.security.Identity;
 import io.sluice.cluster.security.Logouts;
+import io.sluice.cluster.security.Revocation;
 import io.sluice.cluster.security.Revocations;
 import io.sluice.cluster.security.ScramCredential;
 import io.sluice.cluster.security.SecurityImage;
@@ -73,7 +74,7 @@ final class SecurityChanges {
         var revoked = new MetadataRecord.SubjectRevoked(request.subject(), sequence, request.nowMs());
         int own = kept.countOf(request.subject().issuer());
         // Any user can revoke its subjects, so one alone must not be able to take all the room.
-        if (kept.with(revoked).size() > kept.size() && own >= request.max() - kept.size()) {
+        if (kept.with(revoked.revocation()).size() > kept.size() && own >= request.max() - kept.size()) {
             return Decision.nothing(request.refused(
                     ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                     "The subject is not revoked. Its issuer has " + own + " revocations, and may use only half of what"
@@ -89,7 +90,7 @@ final class SecurityChanges {
 
     private static long lastExpired(Revocations revocations, ControllerRequest.Revoke request) {
         long last = revocations.expired();
-        for (MetadataRecord.SubjectRevoked revoked : revocations.oldestFirst()) {
+        for (Revocation revoked : revocations.oldestFirst()) {
             // One from a clock that was far ahead must not keep all later ones.
             if (Math.abs(request.nowMs() - revoked.atMs()) <= request.lifetimeMs()) {
                 break;

@@ -6,6 +6,7 @@ import io.sluice.cluster.metadata.ConfigRules;
 import io.sluice.cluster.metadata.Controller.NewTopic;
 import io.sluice.cluster.metadata.Controller.TopicResult;
 import io.sluice.cluster.metadata.DefaultReplicas;
+import io.sluice.cluster.metadata.EngineTopics;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
@@ -80,7 +81,7 @@ final class TopicCreation {
                 .named(request.topic())
                 .or(() ->
                         Optional.ofNullable(rules.internalTopics().unreserved().get(request.topic())))
-                .or(() -> EngineResources.topicNamed(request.topic()))
+                .or(() -> EngineTopics.named(request.topic()))
                 .orElse(null);
         if (internal == null) {
             return Decision.nothing(TopicResults.failure(

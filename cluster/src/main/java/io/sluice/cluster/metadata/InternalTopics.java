@@ -50,7 +50,7 @@ public record InternalTopics(List<InternalTopic> all, Map<String, InternalTopic>
 
     /** Empty if the topic does not belong to an engine. */
     public static Optional<InternalTopic> ofEngine(MetadataImage.TopicInfo topic) {
-        return topic.internal() ? EngineResources.topicNamed(topic.name()) : Optional.empty();
+        return topic.internal() ? EngineTopics.named(topic.name()) : Optional.empty();
     }
 
     /** Whether the topic is the node's because of its owner setting. */

@@ -2,7 +2,9 @@
 package io.sluice.cluster.metadata;
 
 import io.sluice.actors.replication.ReplicaSet;
-import io.sluice.cluster.security.SecurityImage;
+import io.sluice.cluster.security.SecuredCluster;
+import io.sluice.cluster.security.acl.Resource;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,15 +15,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** All cluster metadata at one offset of {@code __cluster_metadata-0}: immutable, read without a message by all request handling. */
-public interface MetadataImage {
+public interface MetadataImage extends SecuredCluster {
     /** Configuration of one broker: it is to be empty. */
     String DRAIN = "sluice.broker.drain";
 
     /** Configuration of all brokers: spread replicas and leaders evenly; the controller takes it back when that is done. */
     String REBALANCE = "sluice.rebalance";
-
-    /** The offset after the last record in this image. */
-    long offset();
 
     String clusterId();
 
@@ -37,9 +36,29 @@ public interface MetadataImage {
     /** Dynamic broker configuration: of one broker, or with null the cluster-wide default. Only what was set. */
     Map<String, String> brokerConfig(Integer brokerId);
 
-    /** Users, ACLs and quotas. */
-    default SecurityImage security() {
-        return SecurityImage.EMPTY;
+    @Override
+    default boolean isInternal(String topic) {
+        return topic(topic).filter(TopicInfo::internal).isPresent();
+    }
+
+    @Override
+    default Map<String, Sources> deadLetterSources() {
+        return topics().values().stream()
+                .filter(topic -> topic.configs().containsKey(Marks.DEAD_LETTERS_OF))
+                .collect(Collectors.toMap(
+                        TopicInfo::name,
+                        topic -> new Sources(
+                                Marks.of(topic.configs(), Marks.DEAD_LETTERS_OF).stream()
+                                        .map(Resource::topic)
+                                        .toList(),
+                                topic.configs().containsKey(Marks.DEAD_LETTERS_ONLY))));
+    }
+
+    @Override
+    default Optional<InetSocketAddress> address(int broker, String listener) {
+        return Optional.ofNullable(brokers().get(broker))
+                .map(info -> info.endpoint(listener))
+                .map(endpoint -> InetSocketAddress.createUnresolved(endpoint.host(), endpoint.port()));
     }
 
     /** The partitions that may have lost records, unless an operator has accepted that. */

@@ -6,6 +6,7 @@ import io.sluice.cluster.quota.QuotaChange;
 import io.sluice.cluster.security.ClusterSecret;
 import io.sluice.cluster.security.Logouts;
 import io.sluice.cluster.security.Principal;
+import io.sluice.cluster.security.Revocation;
 import io.sluice.cluster.security.ScramCredential;
 import io.sluice.cluster.security.SubjectId;
 import io.sluice.cluster.security.acl.Acl;
@@ -105,7 +106,11 @@ public sealed interface MetadataRecord {
     record LogoutsSet(Principal principal, Logouts logouts) implements SecurityRecord {}
 
     /** Ends the earlier grants of a subject. */
-    record SubjectRevoked(SubjectId subject, long sequence, long atMs) implements SecurityRecord {}
+    record SubjectRevoked(SubjectId subject, long sequence, long atMs) implements SecurityRecord {
+        public Revocation revocation() {
+            return new Revocation(subject, sequence, atMs);
+        }
+    }
 
     /** Removes the revocations up to this one, and ends all grants that were issued before it. */
     record RevocationsExpired(long sequence) implements SecurityRecord {}

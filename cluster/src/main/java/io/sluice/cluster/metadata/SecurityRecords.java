@@ -49,7 +49,7 @@ final class SecurityRecords {
             } else if (record instanceof MetadataRecord.LogoutsSet set) {
                 logouts.put(set.principal(), set.logouts());
             } else if (record instanceof MetadataRecord.SubjectRevoked revoked) {
-                revocations = revocations.with(revoked);
+                revocations = revocations.with(revoked.revocation());
             } else if (record instanceof MetadataRecord.RevocationsExpired expired) {
                 revocations = revocations.expiredUpTo(expired.sequence());
             }
@@ -98,7 +98,10 @@ final class SecurityRecords {
             records.add(
                     new MetadataRecord.RevocationsExpired(image.revocations().expired()));
         }
-        image.revocations().oldestFirst().forEach(records::add);
+        image.revocations()
+                .oldestFirst()
+                .forEach(one ->
+                        records.add(new MetadataRecord.SubjectRevoked(one.subject(), one.sequence(), one.atMs())));
         return records;
     }
 }

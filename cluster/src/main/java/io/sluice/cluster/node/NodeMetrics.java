@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.node;
 
+import io.micrometer.core.instrument.Gauge;
 import io.sluice.actors.partition.PartitionMeters;
 import io.sluice.cluster.membership.RelayMeters;
+import io.sluice.cluster.metadata.MetadataEntries;
 import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataSnapshots;
 import io.sluice.cluster.metrics.Meters;
@@ -38,6 +40,11 @@ final class NodeMetrics {
                 () -> parts.images.image().offset());
         published.gauge(
                 "metadata.level", "level of the cluster's metadata", () -> MetadataLevels.of(parts.images.image()));
+        for (MetadataEntries kind : MetadataEntries.values()) {
+            Gauge.builder("sluice.metadata.entries", () -> kind.count(parts.images.image()))
+                    .tag("kind", kind.label())
+                    .register(parts.options.metrics());
+        }
         metrics.snapshots(parts.snapshots);
         new TransactionMeters(parts.transactions, parts.context).register();
         metrics.relays(parts.groups.relayMeters, parts.controllerRelayMeters);

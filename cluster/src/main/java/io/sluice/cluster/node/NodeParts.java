@@ -91,6 +91,7 @@ import io.sluice.log.LogLimits;
 import io.sluice.log.file.DiskReserve;
 import io.sluice.log.file.NioLogFiles;
 import io.sluice.log.journal.Journal;
+import io.sluice.log.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -150,7 +151,7 @@ final class NodeParts {
     final LocalReplicas localReplicas;
     final PartitionSharding sharding;
     final PartitionKeeper keeper;
-    final RestoreGate restoreGate;
+    final RestoreGate restoreGate = new RestoreGate(this::placeReplicas);
     final ControllerClient controllerClient;
     final ReplicaReporter reporter;
     final MissingReplicas missingReplicas;
@@ -197,7 +198,10 @@ final class NodeParts {
                 partitions,
                 rules,
                 replicas::logs,
-                background);
+                background,
+                controllers,
+                this::openTier,
+                restoreGate);
         this.transactions = newTransactions();
         this.groups = new NodeGroups(
                 context,
@@ -216,7 +220,6 @@ final class NodeParts {
         this.successors = new Successors(broker -> peers.isPresent(broker) && !peers.hasFullDisk(broker));
         this.sharding = startSharding(settings);
         this.keeper = new PartitionKeeper(settings.nodeId(), sharding, localReplicas, partitions, rules, states);
-        this.restoreGate = new RestoreGate(keeper);
         replicas.connect(
                 router,
                 options.replicaFetches(),
@@ -227,6 +230,14 @@ final class NodeParts {
         this.leaderWaits = new LeaderWaits(leaderships, Duration.ofMillis(settings.leaderWaitMaxMs()));
         this.elections = new PreferredElections(leaderships, images::image, this::seekLeader);
         listen();
+    }
+
+    private Tier openTier() {
+        return tier.get();
+    }
+
+    private void placeReplicas(ClusterImage before, ClusterImage after) {
+        keeper.changed(before, after);
     }
 
     private LogContext logs(BrokerSettings settings) throws IOException {

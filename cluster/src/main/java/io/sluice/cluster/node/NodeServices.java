@@ -49,20 +49,17 @@ final class NodeServices implements LeaderService {
             instances.add(instance);
             parts.addAll(instance.parts());
         }
-        Stream<ReaderKind> others =
-                parts.stream().filter(ReaderKind.class::isInstance).map(ReaderKind.class::cast);
         var retention = new DefaultRetention(
-                node, context, Stream.concat(Stream.of(groups), others).toList(), find(NewQueues.class));
+                node,
+                context,
+                Stream.concat(Stream.of(groups), all(ReaderKind.class)).toList(),
+                find(NewQueues.class));
         instances.add(retention);
         parts.add(retention);
     }
 
     Node node() {
         return node;
-    }
-
-    List<Service.Instance> instances() {
-        return List.copyOf(instances);
     }
 
     void started(Service.Scheduler scheduler) {
@@ -73,6 +70,10 @@ final class NodeServices implements LeaderService {
         return CompletableFuture.allOf(instances.stream()
                 .map(instance -> instance.drain().toCompletableFuture())
                 .toArray(CompletableFuture[]::new));
+    }
+
+    <T> Stream<T> all(Class<T> type) {
+        return parts.stream().filter(type::isInstance).map(type::cast);
     }
 
     <T> Optional<T> find(Class<T> type) {

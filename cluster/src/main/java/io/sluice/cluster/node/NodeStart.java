@@ -10,7 +10,6 @@ import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.NodeOptions;
 import io.sluice.cluster.SluiceNode;
 import io.sluice.cluster.StartupException;
-import io.sluice.cluster.backup.restore.Restore;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.InvalidConfigException;
 import io.sluice.cluster.controller.ControllerRequest;
@@ -23,6 +22,7 @@ import io.sluice.cluster.retention.GroupReaders;
 import io.sluice.cluster.security.FirstUsers;
 import io.sluice.cluster.security.port.ClusterPort;
 import io.sluice.cluster.security.port.NodePorts;
+import io.sluice.cluster.service.Restorer;
 import io.sluice.cluster.sharding.EntityIds;
 import io.sluice.cluster.sharding.PartitionFolders;
 import io.sluice.cluster.voters.StartingVoters;
@@ -54,7 +54,7 @@ public final class NodeStart {
     private final RunningNode node;
     private final StartingVoters voters;
     private final EarlierRegistration earlier;
-    private final Restore restore;
+    private final Restorer restore;
     private final CompletableFuture<Void> failed = new CompletableFuture<>();
 
     private NodeStart(RunningNode node, StartingVoters voters) {
@@ -62,13 +62,7 @@ public final class NodeStart {
         this.node = node;
         this.voters = voters;
         this.earlier = new EarlierRegistration(parts);
-        this.restore = new Restore(
-                parts.context,
-                parts.tier::get,
-                parts.groups.access,
-                parts.controllers::isHere,
-                parts.services.instances(),
-                parts.restoreGate);
+        this.restore = parts.services.find(Restorer.class).orElse(Restorer.NONE);
     }
 
     /** Opens a node, and has it enter its cluster under the address in the options. */

@@ -7,7 +7,6 @@ import akka.actor.typed.ActorRef;
 import io.sluice.actors.partition.PartitionCommand;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.Node;
-import io.sluice.cluster.backup.Backups;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.directory.DiskGuard;
 import io.sluice.cluster.group.Backlogs;
@@ -72,9 +71,6 @@ final class PeriodicTasks {
         if (settings.logCleanerEnable()) {
             every(Duration.ofMillis(settings.logCleanerBackoffMs()), this::compact);
         }
-        Backups backups =
-                new Backups(parts.context, parts.tier::get, parts.groups.coordinators, parts.controllers::isHere);
-        every(backups.tickInterval(), backups::tick);
         every(LOSSES_INTERVAL, new SubscriptionLosses(parts.subscriptionMeters)::check);
         watchGroups();
         watchTier();

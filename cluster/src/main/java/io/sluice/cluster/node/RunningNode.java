@@ -62,6 +62,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -280,6 +281,11 @@ final class RunningNode implements SluiceNode {
     @Override
     public <T> Optional<T> findService(Class<T> type) {
         return parts.services.find(type);
+    }
+
+    @Override
+    public <T> Stream<T> services(Class<T> type) {
+        return parts.services.all(type);
     }
 
     @Override

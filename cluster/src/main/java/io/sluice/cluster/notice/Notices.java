@@ -2,14 +2,13 @@
 package io.sluice.cluster.notice;
 
 import io.sluice.cluster.Node;
-import io.sluice.cluster.backup.job.BackupService;
 import io.sluice.cluster.config.TopicConfigs;
 import io.sluice.cluster.leadership.ReportedReplicas;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
-import io.sluice.cluster.retention.MissedRecords;
 import io.sluice.cluster.security.acl.Access;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -23,12 +22,10 @@ public final class Notices {
     /** Those that a client may see, the severe ones first. */
     public static List<Notice> of(Node node, Access access) {
         boolean seesCluster = access.allows(Operation.DESCRIBE, Resource.CLUSTER);
-        List<Notice> all = Stream.of(
-                        node.findService(BackupService.class).stream()
-                                .flatMap(backups -> backups.notices(access.allows(Operation.ALTER, Resource.CLUSTER))),
-                        stoppedWrites(node),
-                        node.findService(MissedRecords.class).stream().flatMap(MissedRecords::notices))
-                .flatMap(notices -> notices)
+        List<Notice> all = Stream.concat(
+                        node.services(NoticeSource.class).flatMap(source -> source.notices(access)),
+                        stoppedWrites(node))
+                .sorted(Comparator.comparing(Notice::kind))
                 // The other kinds tell of backups and groups, and not only of a topic.
                 .filter(notice -> seesCluster || notice.kind() == Notice.Kind.WRITES)
                 .filter(notice ->

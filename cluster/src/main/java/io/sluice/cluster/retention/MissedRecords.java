@@ -3,7 +3,9 @@ package io.sluice.cluster.retention;
 
 import io.sluice.cluster.metrics.Meters;
 import io.sluice.cluster.notice.Notice;
+import io.sluice.cluster.notice.NoticeSource;
 import io.sluice.cluster.security.UserText;
+import io.sluice.cluster.security.acl.Access;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
@@ -14,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Counts, logs and reports the records that a retention or a purge has deleted before a reader read them. Thread-safe. */
-public final class MissedRecords {
+public final class MissedRecords implements NoticeSource {
     private static final Logger LOG = LoggerFactory.getLogger(MissedRecords.class);
     private static final long SHOWN_MS = Duration.ofDays(1).toMillis();
 
@@ -59,7 +61,8 @@ public final class MissedRecords {
         recent.put(reader, new Missed(records + (before == null ? 0 : before.records()), clock.millis()));
     }
 
-    public synchronized Stream<Notice> notices() {
+    @Override
+    public synchronized Stream<Notice> notices(Access access) {
         forgetOld();
         return recent.keySet().stream()
                 .map(reader -> new Notice(

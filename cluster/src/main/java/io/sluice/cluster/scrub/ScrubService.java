@@ -14,6 +14,7 @@ import io.sluice.actors.repair.RepairStatus.State;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.metrics.Meters;
+import io.sluice.cluster.notice.DamagedRanges;
 import io.sluice.cluster.scrub.ScrubReport.Range;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.ServiceContext;
@@ -33,11 +34,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The scrubber of one node, and what operators can see and do about its damage. Thread-safe; nothing blocks. */
-public final class ScrubService implements Service.Instance {
+public final class ScrubService implements Service.Instance, DamagedRanges {
     public static final Service SERVICE = ScrubService::new;
     public static final String INTERVAL = "sluice.scrub.interval.ms";
-    /** A damaged node reports this figure among its settings, so that the status finds it without HTTP. */
-    public static final String DAMAGED_RANGES = "sluice.damaged.ranges";
 
     /** The node has a timer with this interval already, so an idle scrubber never wakes it. */
     private static final Duration TICK = Duration.ofSeconds(5);
@@ -134,6 +133,7 @@ public final class ScrubService implements Service.Instance {
         return result;
     }
 
+    @Override
     public long damagedRanges() {
         return count(partitions.damaged(), state -> true);
     }

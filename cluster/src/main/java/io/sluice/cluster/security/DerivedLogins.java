@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sluice.cluster.config.ClientAuth;
 import io.sluice.cluster.config.SecuritySettings;
-import io.sluice.cluster.metadata.MetadataImage;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +22,7 @@ import java.util.stream.Stream;
  * only for this start of this node.
  *
  * <p>What can't be issued is an {@link IllegalStateException} with a line for the operator. An engine has its rights
- * only after an {@link EngineClaim}.
+ * only after the node has claimed its {@link EngineResources}.
  */
 public final class DerivedLogins {
     /** SCRAM-SHA-256 under a name that no listener lists. */
@@ -41,13 +40,13 @@ public final class DerivedLogins {
     private static final int CACHE_SIZE = 1000;
 
     private final SecuritySettings settings;
-    private final Supplier<? extends MetadataImage> metadata;
+    private final Supplier<? extends SecuredCluster> metadata;
     private final EngineConnection connection;
 
     /** Deriving one takes milliseconds, and each client opens several connections. */
     private final Map<String, ScramCredential> cache = new ConcurrentHashMap<>();
 
-    DerivedLogins(SecuritySettings settings, Supplier<? extends MetadataImage> metadata, EngineConnection connection) {
+    DerivedLogins(SecuritySettings settings, Supplier<? extends SecuredCluster> metadata, EngineConnection connection) {
         this.settings = settings;
         this.metadata = metadata;
         this.connection = connection;

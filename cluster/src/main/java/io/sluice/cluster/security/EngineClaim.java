@@ -7,6 +7,7 @@ import io.sluice.actors.group.GroupRequest;
 import io.sluice.actors.group.GroupResponse.Described;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.Controller.TopicResult;
+import io.sluice.cluster.metadata.EngineTopics;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.log.ErrorCode;
@@ -31,12 +32,9 @@ public record EngineClaim(Node node, EngineResources resources) {
     }
 
     private void requireNoTopicOfClients() {
-        for (InternalTopic wanted : resources.topics()) {
-            if (node.metadata()
-                    .topic(wanted.topic())
-                    .filter(topic -> !topic.internal())
-                    .isPresent()) {
-                throw taken("topic", wanted.topic());
+        for (String wanted : resources.topics()) {
+            if (node.metadata().topic(wanted).filter(topic -> !topic.internal()).isPresent()) {
+                throw taken("topic", wanted);
             }
         }
         MetadataImage image = node.metadata();
@@ -70,9 +68,9 @@ public record EngineClaim(Node node, EngineResources resources) {
 
     private CompletionStage<Void> createTopics() {
         return CompletableFuture.allOf(resources.topics().stream()
-                .filter(topic -> node.metadata().topic(topic.topic()).isEmpty())
+                .filter(topic -> node.metadata().topic(topic).isEmpty())
                 .map(topic -> node.controller()
-                        .internalTopic(topic, TIMEOUT_MS)
+                        .internalTopic(EngineTopics.named(topic).orElseThrow(), TIMEOUT_MS)
                         .thenAccept(EngineClaim::requireCreated)
                         .toCompletableFuture())
                 .toArray(CompletableFuture[]::new));

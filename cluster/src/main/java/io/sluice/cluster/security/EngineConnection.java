@@ -5,9 +5,9 @@ import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.ClientAuth;
 import io.sluice.cluster.config.ListenerSettings;
 import io.sluice.cluster.config.SavedText;
-import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.tls.TlsSource;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ import java.util.function.Function;
 
 /** How the Kafka clients of an engine reach the listener that nodes use, and whom they trust there. */
 record EngineConnection(BrokerSettings broker, Function<String, TlsSource> tls) {
-    Map<String, String> properties(EngineResources engine, MetadataImage image) {
+    Map<String, String> properties(EngineResources engine, SecuredCluster image) {
         ListenerSettings listener = broker.security().listener(broker.security().interBrokerListener());
         Map<String, String> properties = new TreeMap<>();
         properties.put("bootstrap.servers", address(listener, image));
@@ -39,14 +39,11 @@ record EngineConnection(BrokerSettings broker, Function<String, TlsSource> tls) 
     }
 
     /** The registration has the port even if the node has chosen it at its start. */
-    private String address(ListenerSettings listener, MetadataImage image) {
-        MetadataImage.BrokerInfo self = image.brokers().get(broker.nodeId());
-        if (self == null) {
-            throw new IllegalStateException("This node has not joined its cluster yet. Try again.");
-        }
-        MetadataImage.Endpoint endpoint = self.endpoint(listener.name());
-        String host = endpoint.host();
-        return (host.contains(":") ? "[" + host + "]" : host) + ":" + endpoint.port();
+    private String address(ListenerSettings listener, SecuredCluster image) {
+        InetSocketAddress endpoint = image.address(broker.nodeId(), listener.name())
+                .orElseThrow(() -> new IllegalStateException("This node has not joined its cluster yet. Try again."));
+        String host = endpoint.getHostString();
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + endpoint.getPort();
     }
 
     /** The node's own key would also open the cluster port, so it is never put into the settings of a connector. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.security;
 
+import io.sluice.actors.group.GroupSettings;
 import java.net.InetAddress;
 
 /** Work that an engine does for a user, with a {@link DerivedLogin}. It has a few resources beside those of the user. */
@@ -19,7 +20,7 @@ public sealed interface Job {
 
         /** Whether a topic, a group or a transactional id of this name is the query's own. */
         public boolean owns(String name) {
-            return !id.equals(SESSION) && name.startsWith(EngineResources.QUERY_PREFIX + id + "_");
+            return !id.equals(SESSION) && name.startsWith(GroupSettings.PERMANENT_GROUPS + id + "_");
         }
     }
 }

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.security;
 
-import io.sluice.cluster.metadata.MetadataRecord.SubjectRevoked;
 import java.util.Comparator;
 import scala.Option;
 import scala.collection.immutable.HashMap;
@@ -27,14 +26,14 @@ public final class Revocations {
             new HashMap<>(),
             0);
 
-    private final HashMap<SubjectId, SubjectRevoked> bySubject;
-    private final TreeMap<Long, SubjectRevoked> bySequence;
+    private final HashMap<SubjectId, Revocation> bySubject;
+    private final TreeMap<Long, Revocation> bySequence;
     private final HashMap<Long, Integer> countByIssuer;
     private final long expired;
 
     private Revocations(
-            HashMap<SubjectId, SubjectRevoked> bySubject,
-            TreeMap<Long, SubjectRevoked> bySequence,
+            HashMap<SubjectId, Revocation> bySubject,
+            TreeMap<Long, Revocation> bySequence,
             HashMap<Long, Integer> countByIssuer,
             long expired) {
         this.bySubject = bySubject;
@@ -54,7 +53,7 @@ public final class Revocations {
     }
 
     public boolean ends(SubjectId subject, long stamp) {
-        Option<SubjectRevoked> revoked = bySubject.get(subject);
+        Option<Revocation> revoked = bySubject.get(subject);
         return stamp < (revoked.isEmpty() ? expired : revoked.get().sequence());
     }
 
@@ -67,13 +66,13 @@ public final class Revocations {
         return countByIssuer.contains(issuer) ? countByIssuer.apply(issuer) : 0;
     }
 
-    public Iterable<SubjectRevoked> oldestFirst() {
+    public Iterable<Revocation> oldestFirst() {
         return () -> CollectionConverters.asJava(bySequence.valuesIterator());
     }
 
     /** Replaces an earlier revocation of the same subject. */
-    public Revocations with(SubjectRevoked revoked) {
-        Option<SubjectRevoked> earlier = bySubject.get(revoked.subject());
+    public Revocations with(Revocation revoked) {
+        Option<Revocation> earlier = bySubject.get(revoked.subject());
         if (earlier.isDefined()) {
             return without(earlier.get()).with(revoked);
         }
@@ -86,7 +85,7 @@ public final class Revocations {
 
     public Revocations expiredUpTo(long sequence) {
         Revocations rest = new Revocations(bySubject, bySequence, countByIssuer, sequence);
-        for (SubjectRevoked revoked : oldestFirst()) {
+        for (Revocation revoked : oldestFirst()) {
             if (revoked.sequence() > sequence) {
                 break;
             }
@@ -95,7 +94,7 @@ public final class Revocations {
         return rest;
     }
 
-    private Revocations without(SubjectRevoked revoked) {
+    private Revocations without(Revocation revoked) {
         return new Revocations(
                 bySubject.removed(revoked.subject()),
                 bySequence.removed(revoked.sequence()),
@@ -103,7 +102,7 @@ public final class Revocations {
                 expired);
     }
 
-    private HashMap<Long, Integer> counted(SubjectRevoked revoked, int change) {
+    private HashMap<Long, Integer> counted(Revocation revoked, int change) {
         long issuer = revoked.subject().issuer();
         int count = countOf(issuer) + change;
         return count == 0 ? countByIssuer.removed(issuer) : countByIssuer.updated(issuer, count);

@@ -1,14 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.security;
 
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.Listener;
 import io.sluice.cluster.config.ListenerSettings;
 import io.sluice.cluster.config.SecuritySettings;
-import io.sluice.cluster.metadata.MetadataEntries;
-import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.security.acl.Access;
 import io.sluice.cluster.security.acl.Authorizer;
 import io.sluice.cluster.security.acl.DeadLetterSources;
@@ -33,7 +30,7 @@ public final class Security implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Security.class);
 
     private final BrokerSettings broker;
-    private final Supplier<? extends MetadataImage> metadata;
+    private final Supplier<? extends SecuredCluster> metadata;
     private final InstantSource clock;
     private final AuditLog audit;
     private final Authorizer authorizer;
@@ -46,7 +43,7 @@ public final class Security implements AutoCloseable {
     /** @param tls the certificates of a listener that uses TLS */
     public Security(
             BrokerSettings broker,
-            Supplier<? extends MetadataImage> metadata,
+            Supplier<? extends SecuredCluster> metadata,
             Function<String, TlsSource> tls,
             MeterRegistry meters,
             InstantSource clock) {
@@ -60,11 +57,6 @@ public final class Security implements AutoCloseable {
         this.deadLetters = new DeadLetterSources(metadata);
         this.checks = new CredentialChecks(broker, this::users, this::secret, meters, clock);
         this.derivedLogins = new DerivedLogins(settings, metadata, new EngineConnection(broker, tls));
-        for (MetadataEntries kind : MetadataEntries.values()) {
-            Gauge.builder("sluice.metadata.entries", () -> kind.count(metadata.get()))
-                    .tag("kind", kind.label())
-                    .register(meters);
-        }
     }
 
     /** Starts loading the keys for tokens, and warns of listeners that receive credentials without encryption. */

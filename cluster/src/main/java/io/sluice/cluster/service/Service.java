@@ -7,8 +7,6 @@ import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.metadata.InternalTopic;
-import io.sluice.log.tier.ObjectStore;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -57,12 +55,6 @@ public interface Service {
         default List<?> parts() {
             return List.of(this);
         }
-
-        /**
-         * Brings back what the service has saved in the store. The controller calls it during a restore, before any node
-         * is ready, and again after a failure. It may block.
-         */
-        default void restore(ObjectStore store) throws IOException {}
 
         /** Called once, when the node is ready. */
         default void started(Scheduler scheduler) {}

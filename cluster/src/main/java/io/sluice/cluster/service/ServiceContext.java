@@ -5,7 +5,9 @@ import akka.actor.typed.ActorSystem;
 import io.sluice.actors.group.SteadyClock;
 import io.sluice.actors.replication.RemoteLogs;
 import io.sluice.cluster.NodeOptions;
+import io.sluice.cluster.backup.restore.RestoreGate;
 import io.sluice.cluster.controller.ControllerClient;
+import io.sluice.cluster.controller.ControllerDirectory;
 import io.sluice.cluster.membership.Leaderships;
 import io.sluice.cluster.membership.Peers;
 import io.sluice.cluster.metadata.ConfigRules;
@@ -14,6 +16,7 @@ import io.sluice.cluster.metadata.MetadataPublisher;
 import io.sluice.cluster.metrics.Meters;
 import io.sluice.cluster.relay.CoordinatorLocator;
 import io.sluice.cluster.sharding.LocalPartitions;
+import io.sluice.log.tier.Tier;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -23,6 +26,7 @@ import java.util.function.Supplier;
  *
  * @param remoteLogs reads what other nodes lead; not to be called before the first request
  * @param background for work that may block
+ * @param tier opens the object store on first use
  */
 public record ServiceContext(
         NodeOptions options,
@@ -34,7 +38,10 @@ public record ServiceContext(
         LocalPartitions partitions,
         ConfigRules rules,
         Supplier<RemoteLogs> remoteLogs,
-        Executor background) {
+        Executor background,
+        ControllerDirectory controllers,
+        Supplier<Tier> tier,
+        RestoreGate restoreGate) {
     public CoordinatorLocator locator(InternalTopic topic) {
         return new CoordinatorLocator(topic, images::image, leaderships, controller);
     }

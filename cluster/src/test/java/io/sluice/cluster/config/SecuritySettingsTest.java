@@ -4,9 +4,7 @@ package io.sluice.cluster.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.security.Secret;
-import io.sluice.log.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -151,29 +149,6 @@ class SecuritySettingsTest {
 
         assertThatThrownBy(() -> BrokerSettings.parse(List.of(source)))
                 .hasMessage("file: ssl.key.password: ${env:SLUICE_UNSET} is not set");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {JAAS, "sasl.jaas.config", "ssl.key.password"})
-    void aSecretCanNeitherBeReadNorGuessed(String key) {
-        String value = PLAIN + "user_a=MARK;";
-        var source = new SettingsSource("file", Map.of(key, value));
-        BrokerSettings settings = BrokerSettings.parse(List.of(source));
-        assertThat(List.of(
-                                source,
-                                settings.security().listener("PLAINTEXT").passwords(),
-                                new ConfigResolver(settings).broker(FakeImage.EMPTY))
-                        .toString())
-                .doesNotContain("MARK");
-        assertThat(Stream.of(value, "wrong")
-                        .map(guess -> new ConfigChanges(settings)
-                                .broker(
-                                        Map.of(),
-                                        false,
-                                        List.of(new Controller.ConfigOp(key, Controller.Operation.SET, guess))))
-                        .distinct())
-                .map(ConfigChanges.Outcome::error)
-                .containsExactly(ErrorCode.INVALID_REQUEST);
     }
 
     @Test

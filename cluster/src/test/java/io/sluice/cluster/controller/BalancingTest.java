@@ -215,7 +215,7 @@ class BalancingTest {
     void theStateOfQueriesGetsItsLastReplicaWhenAMissingBrokerIsBack() {
         // Given
         String changelog = "_sluice_sql_1_query-sums-changelog";
-        run(new ControllerRequest.CreateInternalTopic(EngineResources.SQL_CATALOG.topic()));
+        run(new ControllerRequest.CreateInternalTopic(EngineResources.SQL_CATALOG));
         for (String topic : List.of(changelog, "_sluice_sql_2_rows")) {
             run(new ControllerRequest.CreateTopics(
                     List.of(new NewTopic(topic, -1, (short) -1, List.of(List.of(1)), Map.of())), false));

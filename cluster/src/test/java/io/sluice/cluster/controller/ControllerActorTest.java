@@ -16,7 +16,7 @@ import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogView;
-import io.sluice.testing.node.Nodes;
+import io.sluice.testing.Patience;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
@@ -85,7 +85,7 @@ class ControllerActorTest {
     void aRequestThatComesAfterTheLeadershipIsLeftToTheNextController() {
         start(new Log(ErrorCode.NOT_LEADER_OR_FOLLOWER));
 
-        Answer<ErrorCode> answer = Nodes.await(directory.askHere(REQUEST));
+        Answer<ErrorCode> answer = Patience.resultOf(directory.askHere(REQUEST));
 
         // Without an offset, the relay asks again.
         assertThat(answer).isEqualTo(new Answer<>(ErrorCode.NOT_CONTROLLER, -1));
@@ -96,12 +96,12 @@ class ControllerActorTest {
         // Given
         Log log = new Log(ErrorCode.REQUEST_TIMED_OUT);
         start(log);
-        assertThat(Nodes.await(directory.askHere(REQUEST)).value()).isEqualTo(ErrorCode.REQUEST_TIMED_OUT);
+        assertThat(Patience.resultOf(directory.askHere(REQUEST)).value()).isEqualTo(ErrorCode.REQUEST_TIMED_OUT);
 
         // When the client retries. The second request needs no decision, so its answer shows that the first has been
         // looked at.
         CompletionStage<Answer<ErrorCode>> retry = directory.askHere(REQUEST);
-        Nodes.await(directory.askHere(new ControllerRequest.DescribeQuorum()));
+        Patience.resultOf(directory.askHere(new ControllerRequest.DescribeQuorum()));
 
         // Then
         assertThat(log.end).hasValue(1);

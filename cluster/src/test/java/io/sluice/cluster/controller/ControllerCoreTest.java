@@ -3,6 +3,7 @@ package io.sluice.cluster.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.actors.share.state.StateCoordinators;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.ConfigRules;
 import io.sluice.cluster.metadata.Controller.ConfigChange;
@@ -20,7 +21,6 @@ import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.metadata.Racks;
 import io.sluice.cluster.placement.BrokerLists;
-import io.sluice.cluster.share.ShareGroups;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogConfig;
 import java.util.List;
@@ -516,7 +516,8 @@ class ControllerCoreTest {
     static final class Rules implements ConfigRules {
         @Override
         public InternalTopics internalTopics() {
-            return InternalTopics.with(List.of(ShareGroups.TOPIC));
+            return InternalTopics.with(
+                    List.of(new InternalTopic(StateCoordinators.TOPIC, "share.coordinator.state.topic.", Map.of())));
         }
 
         @Override

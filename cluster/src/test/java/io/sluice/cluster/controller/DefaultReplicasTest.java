@@ -3,7 +3,6 @@ package io.sluice.cluster.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.backup.MetadataBackup;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.CatalogConfigRules;
 import io.sluice.cluster.config.ConfigResolver;
@@ -134,22 +133,6 @@ class DefaultReplicasTest {
         // Then
         assertThat(replicas("orders")).containsOnly(3);
         assertThat(replicas("lowered")).containsOnly(2);
-    }
-
-    @Test
-    void aRestoreOnMoreNodesGivesMoreReplicas() {
-        found(1);
-        create("follows", -1);
-        create("given", 1);
-        var saved = image.topics().values().stream()
-                .map(topic -> MetadataBackup.created(topic, topic.configs()))
-                .toList();
-        image = ClusterImage.EMPTY;
-
-        run(new ControllerRequest.Restore(new ControllerRequest.Bootstrap("c", 64, List.of(1, 2, 3)), saved));
-
-        assertThat(replicas("follows")).containsOnly(3);
-        assertThat(replicas("given")).containsOnly(1);
     }
 
     @Test

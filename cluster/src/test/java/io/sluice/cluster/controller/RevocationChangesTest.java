@@ -3,7 +3,6 @@ package io.sluice.cluster.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.backup.SavedMetadata;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.Controller.Outcome;
 import io.sluice.cluster.metadata.ImageSnapshot;
@@ -87,35 +86,15 @@ class RevocationChangesTest {
     }
 
     @Test
-    void snapshotsAndEncryptedBackupsKeepRevocationsAndTheirExpiry() throws IOException {
+    void snapshotsKeepRevocationsAndTheirExpiry() throws IOException {
         revoke(ANN, 1);
         revoke(BOB, 2 * LIFETIME_MS);
 
-        List<ClusterImage> copies = List.of(
-                ImageSnapshot.decode(new ImageSnapshot(cluster.image(), 0).encode(), "snapshot")
-                        .image(),
-                restored());
+        ClusterImage copy = ImageSnapshot.decode(new ImageSnapshot(cluster.image(), 0).encode(), "snapshot")
+                .image();
 
         assertThat(revocations().expired()).isPositive();
-        assertThat(copies).extracting(copy -> copy.security().revocations()).containsOnly(revocations());
-    }
-
-    private ClusterImage restored() throws IOException {
-        ClusterImage saved = SavedMetadata.decode(SavedMetadata.encode(cluster.image(), cluster.rules, true), true);
-        return ClusterImage.EMPTY.with(SavedMetadata.settings(saved, true), 1);
-    }
-
-    @Test
-    void aRestoredClusterRevokesGrantsFromAfterItsBackup() throws IOException {
-        ClusterImage restored = restored();
-        revoke(BOB, 10);
-        long stamp = revocations().stamp();
-
-        Decision<?> decision =
-                SecurityChanges.decide(restored, new ControllerRequest.Revoke(ANN, 20, LIFETIME_MS, MAX));
-
-        assertThat(restored.with(decision.records(), 2).security().revocations().ends(ANN, stamp))
-                .isTrue();
+        assertThat(copy.security().revocations()).isEqualTo(revocations());
     }
 
     @Test

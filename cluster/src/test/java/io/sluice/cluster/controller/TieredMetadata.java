@@ -11,6 +11,7 @@ import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.metadata.ImageSnapshot;
 import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.log.LogCorruptException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -40,6 +41,11 @@ public final class TieredMetadata {
 
     public void register(int broker) {
         run(new ControllerRequest.RegisterBroker(broker, "h", 9092, null, new UUID(0, broker)));
+    }
+
+    /** Applies records without a request. */
+    public void replay(List<MetadataRecord> records) {
+        image = image.with(records, 1);
     }
 
     public ClusterImage image() {

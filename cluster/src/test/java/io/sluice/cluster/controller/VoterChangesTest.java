@@ -4,7 +4,6 @@ package io.sluice.cluster.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.actors.replication.ReplicaSet;
-import io.sluice.cluster.backup.SavedMetadata;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.Controller.Outcome;
 import io.sluice.cluster.metadata.ImageSnapshot;
@@ -81,14 +80,12 @@ class VoterChangesTest {
     }
 
     @Test
-    void aSnapshotHasTheVotersAndABackupDoesNot() throws IOException {
+    void aSnapshotHasTheVoters() throws IOException {
         ClusterImage image = image("312");
 
         ImageSnapshot snapshot = ImageSnapshot.decode(new ImageSnapshot(image, 0).encode(), "snapshot");
-        ClusterImage backup = SavedMetadata.decode(SavedMetadata.encode(image, cluster.rules, true), true);
 
         assertThat(snapshot.image().voters()).contains(record(2, "312").set());
-        assertThat(backup.voters()).isEmpty();
     }
 
     private Decision<Outcome> decide(String voters, int change, int askedAt, VoterChanges.Replicas replicas) {

@@ -61,6 +61,11 @@ final class FakeCoordinators implements GroupCoordinators {
     public <R extends GroupResponse> void abandon(GroupRequest<R> request, Consumer<R> reply) {}
 
     @Override
+    public void listIn(int partition, Set<String> types, Consumer<Listed> reply) {
+        list(Set.of(), types, reply);
+    }
+
+    @Override
     public void list(Set<String> states, Set<String> types, Consumer<Listed> reply) {
         reply.accept(new Listed(
                 listError,

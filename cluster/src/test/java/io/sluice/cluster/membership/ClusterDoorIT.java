@@ -14,7 +14,6 @@ import io.sluice.cluster.metadata.ByteWriter;
 import io.sluice.cluster.node.AkkaConfigs;
 import io.sluice.cluster.voters.KnownVoters;
 import io.sluice.testing.Patience;
-import io.sluice.testing.node.Nodes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -164,7 +163,8 @@ class ClusterDoorIT {
 
         // When
         SeedSource seeds = SeedSource.of(List.of(address(two)));
-        Nodes.await(ClusterDoor.enter(again, new ClusterDoor.Visitor(1, seeds, () -> null, false, Patience.WITHIN)));
+        Patience.resultOf(
+                ClusterDoor.enter(again, new ClusterDoor.Visitor(1, seeds, () -> null, false, Patience.WITHIN)));
 
         // Then
         assertThat(voters(again).current()).contains(both);

@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import akka.cluster.Cluster;
+import io.sluice.cluster.NodeOptions;
 import io.sluice.cluster.SluiceNode;
 import io.sluice.cluster.StartupException;
+import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.directory.DataDirectory;
 import io.sluice.testing.NodeSettings;
 import io.sluice.testing.ReservedPorts;
-import io.sluice.testing.node.Nodes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,7 +61,8 @@ class DownedWhileStartingIT {
             directory.joinCluster("earlier");
         }
         Map<String, String> settings = NodeSettings.ofMember(id, ports, Map.of("sluice.cluster.voters", "1,2,3"));
-        return (RunningNode) NodeStart.open(Nodes.options(folder.resolve("node-" + id), settings));
+        return (RunningNode) NodeStart.open(
+                NodeOptions.of(BrokerSettings.parse(NodeSettings.of(settings)), folder.resolve("node-" + id)));
     }
 
     @AfterEach

@@ -3,7 +3,10 @@ package io.sluice.cluster.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.testing.node.Nodes;
+import io.sluice.cluster.NodeOptions;
+import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.testing.NodeSettings;
+import io.sluice.testing.Patience;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -35,24 +38,25 @@ class NodeStopTest {
     @MethodSource("threadsThatWriteFiles")
     void aStopWaitsForTheTaskThatIsUnderWay(Function<NodeParts, Executor> threads) {
         // Given
-        RunningNode node = (RunningNode) Nodes.await(NodeStart.start(Nodes.options(data, Map.of())));
+        RunningNode node = (RunningNode) Patience.resultOf(
+                NodeStart.start(NodeOptions.of(BrokerSettings.parse(NodeSettings.of(Map.of())), data)));
         CompletableFuture<Void> began = new CompletableFuture<>();
         CompletableFuture<Boolean> outlivedTheNode = CompletableFuture.supplyAsync(
                 () -> {
                     began.complete(null);
-                    Nodes.await(node.actorSystem().getWhenTerminated());
-                    return Nodes.await(node.whenStopped()
+                    Patience.resultOf(node.actorSystem().getWhenTerminated());
+                    return Patience.resultOf(node.whenStopped()
                             .thenApply(stopped -> true)
                             .toCompletableFuture()
                             .completeOnTimeout(false, WATCH_MS, TimeUnit.MILLISECONDS));
                 },
                 threads.apply(node.parts));
-        Nodes.await(began);
+        Patience.resultOf(began);
 
         // When
-        Nodes.await(node.stop());
+        Patience.resultOf(node.stop());
 
         // Then
-        assertThat(Nodes.await(outlivedTheNode)).isFalse();
+        assertThat(Patience.resultOf(outlivedTheNode)).isFalse();
     }
 }

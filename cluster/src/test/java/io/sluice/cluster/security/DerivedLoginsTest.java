@@ -6,7 +6,6 @@ import static io.sluice.cluster.security.TestSecurity.PEER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.security.acl.Access;
 import io.sluice.cluster.security.acl.Acl;
 import io.sluice.cluster.security.acl.Operation;
@@ -15,7 +14,6 @@ import io.sluice.cluster.security.acl.ResourceType;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -36,7 +34,7 @@ class DerivedLoginsTest {
 
     @BeforeEach
     void storeSecretAndUser() {
-        node.replay(new MetadataRecord.ClusterSecretSet(secret));
+        node.setSecret(secret);
 
         node.setPassword("ann", "secret");
     }
@@ -47,14 +45,12 @@ class DerivedLoginsTest {
     }
 
     private void createTopics(boolean internal) {
-        CONNECT.topics()
-                .forEach(topic -> node.replay(new MetadataRecord.TopicCreated(
-                        UUID.randomUUID(), topic.topic(), internal, List.of(), Map.of())));
+        CONNECT.topics().forEach(topic -> node.createTopic(topic, internal));
     }
 
     private void allowAll(Principal principal) {
         Stream.of(Resource.topic("*"), Resource.group("*"), Resource.transactionalId("*"))
-                .forEach(all -> node.replay(new MetadataRecord.AclAdded(Acl.allow(principal, Operation.ALL, all))));
+                .forEach(all -> node.add(Acl.allow(principal, Operation.ALL, all)));
     }
 
     private Access access(String who) {
@@ -108,10 +104,10 @@ class DerivedLoginsTest {
     void eachClientHasItsOwnRights(String who, ResourceType type, String name, String expected) {
         createTopics(true);
         node.security.reserve(group -> Set.of("connect-a", "named").contains(group) ? List.of("a") : List.of());
-        node.replay(new MetadataRecord.AclAdded(Acl.allow(ANN, Operation.READ, Resource.group("named"))));
+        node.add(Acl.allow(ANN, Operation.READ, Resource.group("named")));
         allowAll(Principal.user("wildcard"));
         allowAll(CONNECT.principal());
-        node.replay(new MetadataRecord.AclAdded(Acl.allow(ANN, Operation.READ, Resource.topic("orders"))));
+        node.add(Acl.allow(ANN, Operation.READ, Resource.topic("orders")));
 
         int operations = access(who).operations(new Resource(type, name));
 
@@ -171,7 +167,7 @@ class DerivedLoginsTest {
     void deletingTheUserEndsTheLoginAndNoNewOneWorks() {
         Secret before = token(logins.ofConnector(ANN, "a"));
 
-        node.replay(new MetadataRecord.UserSet("ann", List.of()));
+        node.setUser("ann", List.of());
 
         assertThat(logins.knows(ANN)).isFalse();
         assertThat(node.security.checkDerivedToken(before, PEER)).isEmpty();
@@ -184,8 +180,7 @@ class DerivedLoginsTest {
         DerivedLogin login = logins.ofConnector(ANN, "a");
         List<Object> before = List.of(logins.credentials(login), token(login), node.security.permanentKey("a"));
 
-        node.replay(new MetadataRecord.ClusterSecretSet(
-                secret.rotated(Secret.random()).rotated(Secret.random())));
+        node.setSecret(secret.rotated(Secret.random()).rotated(Secret.random()));
 
         assertThat(List.of(logins.credentials(login), token(login), node.security.permanentKey("a")))
                 .isEqualTo(before);
@@ -205,7 +200,7 @@ class DerivedLoginsTest {
         Identity identity = logins.ofConnector(ANN, "a").identity();
         assertThat(node.security.isCurrent(identity)).isTrue();
 
-        node.replay(new MetadataRecord.UserSet("ann", List.of()));
+        node.setUser("ann", List.of());
 
         assertThat(node.security.isCurrent(identity)).isFalse();
     }

@@ -9,6 +9,7 @@ import io.sluice.actors.group.GroupCoordinators;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.MetadataRecord;
+import io.sluice.testing.Patience;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -20,7 +21,7 @@ class EngineClaimTest {
         ClusterImage image = ClusterImage.EMPTY.with(
                 List.of(new MetadataRecord.TopicCreated(new UUID(1, 1), topic, false, List.of(), Map.of())), 1);
         Node node = stub(Node.class, Map.of("metadata", image, "groupAccess", GroupAccess.NONE));
-        TestSecurity.result(new EngineClaim(node, EngineResources.SQL).claim());
+        Patience.resultOf(new EngineClaim(node, EngineResources.SQL).claim());
     }
 
     @Test

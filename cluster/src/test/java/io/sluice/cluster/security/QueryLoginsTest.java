@@ -7,7 +7,6 @@ import static io.sluice.cluster.security.TestSecurity.PEER;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.security.acl.Access;
 import io.sluice.cluster.security.acl.Acl;
 import io.sluice.cluster.security.acl.Operation;
@@ -19,7 +18,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -41,11 +39,10 @@ class QueryLoginsTest {
 
     @BeforeEach
     void storeSecretAndUser() {
-        node.replay(new MetadataRecord.ClusterSecretSet(ClusterSecret.create(Secret::random)));
+        node.setSecret(ClusterSecret.create(Secret::random));
         node.setPassword("ann", "secret");
         Stream.of(Resource.topic("*"), Resource.group("*"), Resource.transactionalId("*"), Resource.CLUSTER)
-                .forEach(all -> node.replay(
-                        new MetadataRecord.AclAdded(Acl.allow(Principal.user("wildcard"), Operation.ALL, all))));
+                .forEach(all -> node.add(Acl.allow(Principal.user("wildcard"), Operation.ALL, all)));
     }
 
     @AfterEach
@@ -54,9 +51,7 @@ class QueryLoginsTest {
     }
 
     private void claim(EngineResources engine) {
-        engine.topics()
-                .forEach(topic -> node.replay(
-                        new MetadataRecord.TopicCreated(UUID.randomUUID(), topic.topic(), true, List.of(), Map.of())));
+        engine.topics().forEach(topic -> node.createTopic(topic, true));
     }
 
     /** Signs as the SQL process does. */
@@ -120,7 +115,7 @@ class QueryLoginsTest {
     void eachClientHasItsOwnRights(String who, ResourceType type, String name, String expected) {
         claim(SQL);
         claim(CONNECT);
-        node.replay(new MetadataRecord.AclAdded(Acl.allow(ANN, Operation.READ, Resource.topic("orders"))));
+        node.add(Acl.allow(ANN, Operation.READ, Resource.topic("orders")));
 
         int operations = access(who).operations(new Resource(type, name));
 
@@ -164,11 +159,10 @@ class QueryLoginsTest {
     void aQueryComesFromWhereItsUserWas(String host) throws Exception {
         Resource orders = Resource.topic("orders");
         Acl anywhere = Acl.allow(ANN, Operation.READ, orders);
-        node.replay(new MetadataRecord.AclAdded(anywhere));
+        node.add(anywhere);
         InetAddress denied = InetAddress.getByName(host);
 
-        node.replay(new MetadataRecord.AclAdded(
-                new Acl(anywhere.pattern(), ANN, denied.getHostAddress(), Operation.READ, Permission.DENY)));
+        node.add(new Acl(anywhere.pattern(), ANN, denied.getHostAddress(), Operation.READ, Permission.DENY));
 
         assertThat(query(denied, "a").allows(Operation.READ, orders)).isFalse();
         assertThat(query(InetAddress.getByName("0.0.0.0"), "a").allows(Operation.READ, orders))

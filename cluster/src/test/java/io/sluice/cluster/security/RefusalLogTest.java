@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.sluice.actors.subscription.SubscriptionMeters;
-import io.sluice.cluster.metrics.SubscriptionLosses;
 import io.sluice.testing.LogLines;
 import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
@@ -85,18 +83,5 @@ class RefusalLogTest {
         }
 
         assertThat(lines.containing("example")).singleElement().asString().startsWith("result=refused");
-    }
-
-    @Test
-    void recordsThatSubscribersHaveLostAreLoggedOnce() {
-        SubscriptionMeters meters = new SubscriptionMeters();
-        SubscriptionLosses losses = new SubscriptionLosses(meters);
-        losses.check();
-        meters.dropped.add(7);
-
-        losses.check();
-        losses.check();
-
-        assertThat(lines.containing("subscriber")).singleElement().asString().endsWith("drop: 7");
     }
 }

@@ -5,7 +5,6 @@ import static io.sluice.cluster.security.TestSecurity.result;
 import static io.sluice.cluster.security.TestSecurity.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.security.SaslExchange.Done;
 import io.sluice.cluster.security.SaslExchange.Failed;
 import java.util.List;
@@ -86,7 +85,7 @@ class SecurityTest {
     @Test
     void aDeletedUserLosesItsSessions() {
         Identity identity = ((Login.Accepted) overHttp("alice", "pässword")).identity();
-        node.replay(new MetadataRecord.UserSet("alice", List.of()));
+        node.setUser("alice", List.of());
         assertThat(overHttp("alice", "pässword")).isInstanceOf(Login.Refused.class);
         assertThat(security.isCurrent(identity)).isFalse();
         assertThat(security.isDeleted(identity)).isTrue();
@@ -104,10 +103,10 @@ class SecurityTest {
     void aSignatureIsValidForOnePurposeUntilTheSecondRotation() {
         byte[] data = {1};
         ClusterSecret secret = ClusterSecret.create(Secret::random);
-        node.replay(new MetadataRecord.ClusterSecretSet(secret));
+        node.setSecret(secret);
         byte[] signature = security.sign("cookie", data);
         ClusterSecret rotated = secret.rotated(Secret.random());
-        node.replay(new MetadataRecord.ClusterSecretSet(rotated));
+        node.setSecret(rotated);
         assertThat(security.verify("cookie", data, signature)).isTrue();
         assertThat(security.verify("ticket", data, signature)).isFalse();
         assertThat(security.verify("cooki", new byte[] {'e', 1}, signature)).isFalse();
@@ -118,14 +117,14 @@ class SecurityTest {
     @ParameterizedTest
     @CsvSource({"user_root=from-file, true", "user_root=changed, false", "user_other=from-file, false"})
     void aSessionOfAConfiguredUserSurvivesARestartOnlyWithItsPassword(String option, boolean current) {
-        MetadataRecord secret = new MetadataRecord.ClusterSecretSet(ClusterSecret.create(Secret::random));
-        node.replay(secret);
+        ClusterSecret secret = ClusterSecret.create(Secret::random);
+        node.setSecret(secret);
         Identity identity = ((Login.Accepted) overHttp("root", "from-file")).identity();
 
         try (TestSecurity restarted = new TestSecurity(Map.of(
                 "listener.name.sasl_plaintext.plain.sasl.jaas.config",
                 "org.apache.kafka.common.security.plain.PlainLoginModule required " + option + ";"))) {
-            restarted.replay(secret);
+            restarted.setSecret(secret);
 
             assertThat(restarted.security.isCurrent(identity)).isEqualTo(current);
         }

@@ -8,19 +8,23 @@ import ch.qos.logback.core.read.ListAppender;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.SecuritySettings;
-import io.sluice.cluster.metadata.ClusterImage;
-import io.sluice.cluster.metadata.MetadataRecord;
+import io.sluice.cluster.security.acl.Acl;
+import io.sluice.cluster.security.acl.AclIndex;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /** The security of a node whose metadata and clock a test controls, and its audit lines. */
-final class TestSecurity implements AutoCloseable {
+final class TestSecurity implements SecuredCluster, AutoCloseable {
     static final Session PEER = Session.anonymous(InetAddress.getLoopbackAddress(), "SASL_PLAINTEXT");
     static final Session BROWSER = Session.anonymous(InetAddress.getLoopbackAddress(), SecuritySettings.HTTP);
 
@@ -31,26 +35,65 @@ final class TestSecurity implements AutoCloseable {
     private final ch.qos.logback.classic.Logger logger =
             (ch.qos.logback.classic.Logger) LoggerFactory.getLogger("sluice.audit");
     private final ListAppender<ILoggingEvent> appender = new ListAppender<>();
-    private volatile ClusterImage image = ClusterImage.EMPTY;
+    private final Set<String> internalTopics = ConcurrentHashMap.newKeySet();
+    private volatile SecurityImage image = SecurityImage.EMPTY;
 
     TestSecurity(Map<String, String> more) {
         Map<String, String> settings = new HashMap<>(
                 Map.of("listeners", "SASL_PLAINTEXT://127.0.0.1:0", "sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256"));
         settings.putAll(more);
-        security = new Security(BrokerSettings.parse(settings), () -> image, listener -> null, meters, () -> now);
+        security = new Security(BrokerSettings.parse(settings), () -> this, listener -> null, meters, () -> now);
         appender.start();
         logger.addAppender(appender);
         logger.setLevel(ch.qos.logback.classic.Level.INFO);
         logger.setAdditive(false);
     }
 
-    void replay(MetadataRecord record) {
-        image = image.with(List.of(record), image.offset() + 1);
+    @Override
+    public long offset() {
+        return 0;
+    }
+
+    @Override
+    public SecurityImage security() {
+        return image;
+    }
+
+    @Override
+    public boolean isInternal(String topic) {
+        return internalTopics.contains(topic);
+    }
+
+    void createTopic(String name, boolean internal) {
+        if (internal) {
+            internalTopics.add(name);
+        }
+    }
+
+    void setSecret(ClusterSecret secret) {
+        change(image.acls(), image.users(), Optional.of(secret));
+    }
+
+    void add(Acl acl) {
+        change(
+                AclIndex.of(Stream.concat(image.acls().all().stream(), Stream.of(acl))
+                        .distinct()
+                        .toList()),
+                image.users(),
+                image.secret());
     }
 
     void setPassword(String user, String password) {
-        replay(new MetadataRecord.UserSet(
-                user, List.of(ScramCredential.ofPassword(ScramMechanism.SHA_256, 4096, Secret.of(password)))));
+        setUser(user, List.of(ScramCredential.ofPassword(ScramMechanism.SHA_256, 4096, Secret.of(password))));
+    }
+
+    /** No credential deletes the user. */
+    void setUser(String user, List<ScramCredential> credentials) {
+        change(image.acls(), image.users().with(Map.of(user, credentials)), image.secret());
+    }
+
+    private void change(AclIndex acls, Users users, Optional<ClusterSecret> secret) {
+        image = new SecurityImage(acls, users, image.quotas(), secret, image.logouts(), image.revocations());
     }
 
     SaslExchange exchange(String mechanism) {

@@ -12,8 +12,8 @@ import io.sluice.actors.subscription.SubscriptionException;
 import io.sluice.actors.subscription.SubscriptionRequest;
 import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.actors.subscription.TopicSelection;
+import io.sluice.cluster.metadata.EngineTopics;
 import io.sluice.cluster.metadata.MetadataImage;
-import io.sluice.cluster.security.EngineResources;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -27,7 +27,7 @@ record ClientSubscriptions(Subscriptions all, Supplier<MetadataImage> metadata) 
     public Source<SubscriptionEvent, SubscriptionControl> subscribe(SubscriptionRequest request) {
         List<String> claimable = request.topics().stream()
                 .map(TopicSelection::topic)
-                .filter(name -> EngineResources.topicNamed(name).isPresent())
+                .filter(name -> EngineTopics.named(name).isPresent())
                 .toList();
         Source<SubscriptionEvent, SubscriptionControl> events = all.subscribe(request);
         return claimable.isEmpty()
@@ -39,7 +39,7 @@ record ClientSubscriptions(Subscriptions all, Supplier<MetadataImage> metadata) 
     }
 
     private void requireUnclaimed(String name) {
-        if (metadata.get().topic(name).filter(EngineResources::owns).isPresent()) {
+        if (metadata.get().topic(name).filter(EngineTopics::isOwned).isPresent()) {
             throw new SubscriptionException(
                     SubscriptionException.Code.UNKNOWN_TOPIC, "topic '" + name + "' now belongs to an engine");
         }

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Nodes 1 and 2 are online, and node 3 is not. Each topic has one partition with the offsets 2 to 7 in 100 bytes. */
@@ -68,6 +69,7 @@ class TotalsTest {
                                 MetadataImage.class,
                                 Map.of("topics", topics, "possibleLosses", List.of(), "brokerConfig", Map.of()));
                     case "findService" -> Optional.empty();
+                    case "services" -> Stream.empty();
                     case "id" -> id;
                     case "settings" -> BrokerSettings.defaults();
                     case "liveBrokers" -> Set.of(1, 2);

@@ -8,7 +8,8 @@ import io.sluice.actors.subscription.PartitionName;
 import io.sluice.cluster.share.queue.Ack;
 import io.sluice.cluster.share.queue.Deliveries;
 import io.sluice.cluster.share.queue.Timers;
-import io.sluice.http.socket.frame.Frames;
+import io.sluice.log.batch.Record;
+import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +41,8 @@ class StreamWindowTest implements Timers {
     }
 
     private void deliver(long offset, int count) {
-        window.delivered(new Deliveries(JOBS, 1000, List.of(Frames.record(offset, null, "v")), List.of(count)));
+        window.delivered(new Deliveries(
+                JOBS, 1000, List.of(new Record(offset, 0, null, ByteBuffer.allocate(1), List.of())), List.of(count)));
     }
 
     private Runnable acknowledgeFirst(Acknowledgement.Type outcome) {

@@ -52,7 +52,7 @@ class AllRoutesTest {
     }
 
     private static CompletionStage<HttpResponse> askStartingNode(HttpApi api) {
-        return OpenApiTest.endpoints(List.of(api)).stream()
+        return Endpoints.with(List.of(api)).stream()
                 .filter(endpoint -> endpoint.name().equals("GET /added"))
                 .findFirst()
                 .orElseThrow()

@@ -4,27 +4,14 @@ package io.sluice.http.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.sluice.cluster.Node;
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.share.queue.QueueService;
 import io.sluice.http.openapi.OpenApiRoutes;
-import io.sluice.http.overview.OverviewRoutes;
 import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.Json;
-import io.sluice.http.route.MemoryBudget;
 import io.sluice.http.route.ProblemKind;
-import io.sluice.http.service.HttpApi;
-import io.sluice.http.service.HttpServices;
-import io.sluice.http.socket.SocketOptions;
-import io.sluice.http.socket.Sockets;
 import io.sluice.http.testing.Web;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,42 +24,8 @@ import org.junit.jupiter.api.Test;
 class OpenApiTest {
     private static final Path PAGE = Path.of("..", "docs", "reference", "http.md");
 
-    /** A node that has only what routes need before their first request. */
-    private static final Node NODE = (Node) Proxy.newProxyInstance(
-            Node.class.getClassLoader(),
-            new Class<?>[] {Node.class},
-            (proxy, method, arguments) -> switch (method.getName()) {
-                case "settings" -> BrokerSettings.defaults();
-                case "id" -> 1;
-                case "isReady" -> false;
-                case "service" -> (QueueService) () -> null;
-                default -> null;
-            });
-
     static List<Endpoint> endpoints() {
-        return endpoints(Web.APIS);
-    }
-
-    static List<Endpoint> endpoints(List<HttpApi> apis) {
-        HttpServices services = new HttpServices(
-                NODE,
-                null,
-                null,
-                null,
-                new MemoryBudget(1),
-                new Sockets(SocketOptions.DEFAULTS, new PrometheusMeterRegistry(PrometheusConfig.DEFAULT)),
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                Runnable::run,
-                InstantSource.system(),
-                new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
-        return AllRoutes.of(services, new OverviewRoutes(services), apis);
+        return Endpoints.with(Web.APIS);
     }
 
     private static JsonNode file() throws IOException {

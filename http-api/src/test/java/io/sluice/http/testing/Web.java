@@ -8,13 +8,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.sluice.cluster.NodeOptions;
 import io.sluice.cluster.SluiceNode;
-import io.sluice.cluster.backup.job.BackupService;
-import io.sluice.cluster.scrub.ScrubService;
-import io.sluice.cluster.share.ShareGroups;
-import io.sluice.http.backup.BackupApi;
-import io.sluice.http.queue.QueueApi;
 import io.sluice.http.route.Json;
-import io.sluice.http.scrub.ScrubApi;
 import io.sluice.http.server.HttpOptions;
 import io.sluice.http.server.HttpProtocol;
 import io.sluice.http.server.HttpServer;
@@ -36,7 +30,7 @@ import java.util.Map;
 
 /** One whole node with HTTP in front of it, and a client. */
 public final class Web implements AutoCloseable {
-    public static final List<HttpApi> APIS = List.of(new ScrubApi(), new BackupApi(), new QueueApi());
+    public static final List<HttpApi> APIS = Installed.APIS;
 
     public final PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     public final SluiceNode node;
@@ -48,9 +42,7 @@ public final class Web implements AutoCloseable {
             .build();
 
     private Web(NodeOptions options, InstantSource clock, List<HttpApi> apis) throws Exception {
-        nodes = TestNodes.of(
-                        options.withServices(List.of(ShareGroups.SERVICE, ScrubService.SERVICE, BackupService.SERVICE))
-                                .withMetrics(meters))
+        nodes = TestNodes.of(options.withServices(Installed.SERVICES).withMetrics(meters))
                 .serving((opened, unused) -> Map.of(
                         HttpProtocol.NAME,
                         HttpServer.start(

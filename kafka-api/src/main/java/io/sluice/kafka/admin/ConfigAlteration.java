@@ -18,9 +18,9 @@ import io.sluice.cluster.metadata.LossReport;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.TopicNames;
+import io.sluice.cluster.notice.DamagedRanges;
 import io.sluice.cluster.notice.Notice;
 import io.sluice.cluster.retention.Holdup;
-import io.sluice.cluster.scrub.ScrubService;
 import io.sluice.kafka.api.ConfigResourceType;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.log.ErrorCode;
@@ -136,7 +136,7 @@ final class ConfigAlteration {
                 || op.key().equals(LossReport.KEY)
                 || op.key().equals(Holdup.KEY)
                 || op.key().equals(Notice.KEY)
-                || op.key().equals(ScrubService.DAMAGED_RANGES)
+                || op.key().equals(DamagedRanges.KEY)
                 || (op.value() == null
                         && ConfigCatalog.BROKER.find(op.key()).isPresent()
                         && resolver.brokerKey(image, op.key()).value() == null);

@@ -10,11 +10,11 @@ import io.sluice.cluster.metadata.LossReport;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.TopicNames;
+import io.sluice.cluster.notice.DamagedRanges;
 import io.sluice.cluster.notice.Notice;
 import io.sluice.cluster.notice.Notices;
 import io.sluice.cluster.retention.DefaultRetention;
 import io.sluice.cluster.retention.Holdup;
-import io.sluice.cluster.scrub.ScrubService;
 import io.sluice.cluster.security.acl.Access;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.ConfigResourceType;
@@ -130,10 +130,10 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
         node.findService(DefaultRetention.class)
                 .ifPresent(retention -> addFact(resource, result, Holdup.KEY, Holdup.text(retention.holdups(access))));
         addFact(resource, result, Notice.KEY, Notice.text(Notices.of(node, access)));
-        node.findService(ScrubService.class)
-                .map(ScrubService::damagedRanges)
+        node.findService(DamagedRanges.class)
+                .map(DamagedRanges::damagedRanges)
                 .filter(ranges -> ranges > 0)
-                .ifPresent(ranges -> addFact(resource, result, ScrubService.DAMAGED_RANGES, ranges.toString()));
+                .ifPresent(ranges -> addFact(resource, result, DamagedRanges.KEY, ranges.toString()));
         return result;
     }
 

@@ -5,10 +5,10 @@ import io.netty.buffer.ByteBuf;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.leadership.Leadership;
+import io.sluice.cluster.metadata.EngineTopics;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.quota.QuotaType;
-import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.security.acl.Access;
 import io.sluice.cluster.security.acl.Operation;
 import io.sluice.cluster.security.acl.Resource;
@@ -143,7 +143,7 @@ public final class ProduceHandler implements FrameHandler {
                             ? ErrorCode.UNKNOWN_TOPIC_ID
                             : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                     null);
-        } else if (topic.internal() && !EngineResources.owns(topic)) {
+        } else if (topic.internal() && !EngineTopics.isOwned(topic)) {
             answer.refuse(ErrorCode.INVALID_TOPIC_EXCEPTION, "only the broker may write to " + topic.name());
         } else if (partition.index() < 0
                 || partition.index() >= topic.partitions().size()) {

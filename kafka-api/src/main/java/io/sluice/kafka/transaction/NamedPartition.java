@@ -2,10 +2,10 @@
 package io.sluice.kafka.transaction;
 
 import io.sluice.actors.partition.TopicPartition;
+import io.sluice.cluster.metadata.EngineTopics;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
-import io.sluice.cluster.security.EngineResources;
 import io.sluice.log.ErrorCode;
 
 /**
@@ -19,7 +19,7 @@ record NamedPartition(TopicPartition partition, ErrorCode error) {
         if (topic == null || index < 0 || index >= topic.partitions().size()) {
             return new NamedPartition(null, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         }
-        if (topic.internal() && !name.equals(InternalTopic.CONSUMER_OFFSETS.topic()) && !EngineResources.owns(topic)) {
+        if (topic.internal() && !name.equals(InternalTopic.CONSUMER_OFFSETS.topic()) && !EngineTopics.isOwned(topic)) {
             return new NamedPartition(null, ErrorCode.INVALID_TOPIC_EXCEPTION);
         }
         return new NamedPartition(new TopicPartition(topic.id(), topic.name(), index), ErrorCode.NONE);

@@ -134,7 +134,7 @@ class GuardsTest {
     }
 
     private Check withSqlAndClusterRight(int version, Operation operation) {
-        node.topic(EngineResources.SQL_CATALOG.topic(), 1);
+        node.topic(EngineResources.SQL_CATALOG, 1);
         return check(version, Acl.allow(ALICE, operation, Resource.CLUSTER));
     }
 

@@ -20,7 +20,6 @@ import io.sluice.log.tier.FolderStore;
 import io.sluice.log.tier.ObjectStore;
 import io.sluice.testing.LiveFiles;
 import io.sluice.testing.Patience;
-import io.sluice.testing.node.Nodes;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.reflect.InvocationTargetException;
@@ -326,9 +325,9 @@ class BackupJobsIT {
             gates.get(node).exceptionally(opened -> null).join();
         });
         var controller = cluster.otherThan(node).node().controller();
-        Nodes.await(controller.allocateProducerIds(1));
+        Patience.resultOf(controller.allocateProducerIds(1));
         await().until(() -> held.contains(node));
-        Nodes.await(controller.allocateProducerIds(1));
+        Patience.resultOf(controller.allocateProducerIds(1));
     }
 
     private void openGates() {

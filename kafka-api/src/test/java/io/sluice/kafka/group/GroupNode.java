@@ -76,6 +76,11 @@ final class GroupNode implements GroupCoordinators {
     }
 
     @Override
+    public void listIn(int partition, Set<String> types, Consumer<GroupResponse.Listed> reply) {
+        list(Set.of(), types, reply);
+    }
+
+    @Override
     public void list(Set<String> states, Set<String> types, Consumer<GroupResponse.Listed> reply) {
         reply.accept(new GroupResponse.Listed(ErrorCode.NONE, shard.list(states, types)));
     }

@@ -8,7 +8,6 @@ import io.sluice.cluster.metadata.Controller.Outcome;
 import io.sluice.kafka.testing.Cluster;
 import io.sluice.testing.LogLines;
 import io.sluice.testing.Patience;
-import io.sluice.testing.node.Nodes;
 import java.nio.file.Path;
 import java.util.Map;
 import org.awaitility.Awaitility;
@@ -43,21 +42,21 @@ class ChangingVotersIT {
             // Then the former voters still follow the metadata
             awaitVoters(cluster, 3);
             cluster.topic("after", 1, 5);
-            assertThat(Nodes.await(client.quorum(TIMEOUT_MS)).leader()).isEqualTo(3);
+            assertThat(Patience.resultOf(client.quorum(TIMEOUT_MS)).leader()).isEqualTo(3);
             assertThat(log.containing("may be lost")).isEmpty();
         }
     }
 
     private static void add(SluiceNode client, int... ids) {
         for (int id : ids) {
-            assertThat(Nodes.await(client.controller().addVoter(id, TIMEOUT_MS)))
+            assertThat(Patience.resultOf(client.controller().addVoter(id, TIMEOUT_MS)))
                     .isEqualTo(Outcome.DONE);
         }
     }
 
     private static void remove(SluiceNode client, int... ids) {
         for (int id : ids) {
-            assertThat(Nodes.await(client.controller().removeVoter(id, TIMEOUT_MS)))
+            assertThat(Patience.resultOf(client.controller().removeVoter(id, TIMEOUT_MS)))
                     .isEqualTo(Outcome.DONE);
         }
     }

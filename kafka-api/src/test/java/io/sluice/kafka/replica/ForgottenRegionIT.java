@@ -11,7 +11,6 @@ import akka.cluster.sharding.ShardRegion;
 import akka.pattern.Patterns;
 import io.sluice.kafka.testing.Cluster;
 import io.sluice.testing.Patience;
-import io.sluice.testing.node.Nodes;
 import java.nio.file.Path;
 import java.util.Map;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -39,7 +38,7 @@ class ForgottenRegionIT {
                             .getConstructor(ActorRef.class)
                             .newInstance(ClusterSharding.get(second).shardRegion("partition")),
                     second.deadLetters());
-            Nodes.await(Patterns.ask(coordinator, ShardRegion.getCurrentRegionsInstance(), Patience.WITHIN));
+            Patience.resultOf(Patterns.ask(coordinator, ShardRegion.getCurrentRegionsInstance(), Patience.WITHIN));
 
             // Then
             TopicDescription after = cluster.topic("after", 2, 1);

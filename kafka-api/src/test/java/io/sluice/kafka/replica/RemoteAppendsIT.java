@@ -14,7 +14,7 @@ import io.sluice.kafka.testing.FakeNode;
 import io.sluice.kafka.testing.FakePartition;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
-import io.sluice.testing.node.Nodes;
+import io.sluice.testing.Patience;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -82,7 +82,7 @@ class RemoteAppendsIT {
     }
 
     private static void assertRejected(CompletableFuture<AppendResult> result, ErrorCode error, String text) {
-        assertThat(Nodes.await(result)).isInstanceOfSatisfying(AppendResult.Rejected.class, rejected -> {
+        assertThat(Patience.resultOf(result)).isInstanceOfSatisfying(AppendResult.Rejected.class, rejected -> {
             assertThat(rejected.error()).isEqualTo(error);
             assertThat(rejected.message()).contains(text);
         });
@@ -93,7 +93,7 @@ class RemoteAppendsIT {
         List<CompletableFuture<AppendResult>> results =
                 IntStream.range(0, 5_000).mapToObj(i -> append(0, 200)).toList();
 
-        assertThat(results.stream().map(result -> ((AppendResult.Appended) Nodes.await(result)).baseOffset()))
+        assertThat(results.stream().map(result -> ((AppendResult.Appended) Patience.resultOf(result)).baseOffset()))
                 .containsExactlyElementsOf(LongStream.range(0, 5_000).boxed().toList());
         assertThat(meters.get("sluice.remote.appends.pending").gauge().value()).isZero();
     }
@@ -102,7 +102,7 @@ class RemoteAppendsIT {
     void aDuplicateIsToldWithItsOffsets() {
         partitions.get(0).answer = new AppendResult.Duplicate(3, 4, 5, 1);
 
-        assertThat(Nodes.await(append(0, 1))).isEqualTo(partitions.get(0).answer);
+        assertThat(Patience.resultOf(append(0, 1))).isEqualTo(partitions.get(0).answer);
     }
 
     @Test
@@ -121,7 +121,7 @@ class RemoteAppendsIT {
     void aPartitionThatDoesNotAnswerDelaysNoOther() {
         CompletableFuture<AppendResult> waiting = stalled(MIB);
 
-        assertThat(Nodes.await(append(1, MIB / 2))).isInstanceOf(AppendResult.Appended.class);
+        assertThat(Patience.resultOf(append(1, MIB / 2))).isInstanceOf(AppendResult.Appended.class);
         assertThat(waiting).isNotDone();
     }
 
@@ -139,7 +139,7 @@ class RemoteAppendsIT {
         CompletableFuture<AppendResult> waiting = stalled(1);
 
         assertRejected(append(1, 4 * MIB), ErrorCode.RECORD_LIST_TOO_LARGE, "socket.request.max.bytes");
-        assertThat(Nodes.await(append(1, 1))).isInstanceOf(AppendResult.Appended.class);
+        assertThat(Patience.resultOf(append(1, 1))).isInstanceOf(AppendResult.Appended.class);
         assertThat(waiting).isNotDone();
     }
 
@@ -174,7 +174,7 @@ class RemoteAppendsIT {
         link.gone(FakeNode.ID);
 
         assertRejected(sent, ErrorCode.REQUEST_TIMED_OUT, "may have been written");
-        assertThat(Nodes.await(append(1, 1))).isInstanceOf(AppendResult.Appended.class);
+        assertThat(Patience.resultOf(append(1, 1))).isInstanceOf(AppendResult.Appended.class);
     }
 
     @Test

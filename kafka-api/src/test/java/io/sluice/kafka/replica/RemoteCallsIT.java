@@ -11,7 +11,7 @@ import io.sluice.kafka.link.ReplicaFetchLimits;
 import io.sluice.kafka.testing.Broker;
 import io.sluice.kafka.testing.FakeNode;
 import io.sluice.log.ErrorCode;
-import io.sluice.testing.node.Nodes;
+import io.sluice.testing.Patience;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -78,7 +78,7 @@ class RemoteCallsIT {
         assertThat(call.from()).isEqualTo(2);
         assertThat(call.relay()).isEqualTo("marker");
         assertThat(call.request()).containsExactly(1, 2);
-        assertThat(Nodes.await(result).error()).isEqualTo(ErrorCode.UNKNOWN_SERVER_ERROR);
+        assertThat(Patience.resultOf(result).error()).isEqualTo(ErrorCode.UNKNOWN_SERVER_ERROR);
     }
 
     @Test
@@ -91,7 +91,7 @@ class RemoteCallsIT {
         IntStream.range(0, calls.size()).forEach(i -> echo(calls.get(calls.size() - 1 - i)));
 
         for (int i = 0; i < results.size(); i++) {
-            assertThat(Nodes.await(results.get(i)).response()).isEqualTo(numbered(i));
+            assertThat(Patience.resultOf(results.get(i)).response()).isEqualTo(numbered(i));
         }
     }
 
@@ -103,7 +103,7 @@ class RemoteCallsIT {
         CompletableFuture<Result> next = call(numbered(1));
         echo(arrived());
 
-        assertThat(Nodes.await(next).response()).isEqualTo(numbered(1));
+        assertThat(Patience.resultOf(next).response()).isEqualTo(numbered(1));
         assertThat(waiting).isNotDone();
     }
 
@@ -112,11 +112,11 @@ class RemoteCallsIT {
         CompletableFuture<Result> waiting = call(numbered(1));
         FakeNode.Call first = arrived();
 
-        Result tooLarge = Nodes.await(call(new byte[REQUEST_MAX_BYTES]));
+        Result tooLarge = Patience.resultOf(call(new byte[REQUEST_MAX_BYTES]));
 
         echo(first);
         assertThat(tooLarge.error()).isEqualTo(ErrorCode.MESSAGE_TOO_LARGE);
-        assertThat(Nodes.await(waiting).response()).isEqualTo(numbered(1));
+        assertThat(Patience.resultOf(waiting).response()).isEqualTo(numbered(1));
     }
 
     @Test
@@ -129,7 +129,7 @@ class RemoteCallsIT {
         echo(late);
         echo(arrived());
 
-        assertThat(Nodes.await(next).response()).isEqualTo(numbered(2));
+        assertThat(Patience.resultOf(next).response()).isEqualTo(numbered(2));
     }
 
     @Test
@@ -140,8 +140,8 @@ class RemoteCallsIT {
         broker.close();
         broker = null;
 
-        assertThat(Nodes.await(sent).error()).isEqualTo(ErrorCode.NOT_COORDINATOR);
-        assertThat(Nodes.await(call(numbered(2))).error()).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+        assertThat(Patience.resultOf(sent).error()).isEqualTo(ErrorCode.NOT_COORDINATOR);
+        assertThat(Patience.resultOf(call(numbered(2))).error()).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
     }
 
     @Test
@@ -151,10 +151,10 @@ class RemoteCallsIT {
 
         link.gone(FakeNode.ID);
 
-        assertThat(Nodes.await(sent).error()).isEqualTo(ErrorCode.NOT_COORDINATOR);
+        assertThat(Patience.resultOf(sent).error()).isEqualTo(ErrorCode.NOT_COORDINATOR);
         CompletableFuture<Result> next = call(numbered(2));
         echo(arrived());
-        assertThat(Nodes.await(next).response()).isEqualTo(numbered(2));
+        assertThat(Patience.resultOf(next).response()).isEqualTo(numbered(2));
     }
 
     @Test
@@ -164,7 +164,7 @@ class RemoteCallsIT {
 
         link.close();
 
-        assertThat(Nodes.await(sent).error()).isEqualTo(ErrorCode.NOT_COORDINATOR);
-        assertThat(Nodes.await(call(numbered(2))).error()).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+        assertThat(Patience.resultOf(sent).error()).isEqualTo(ErrorCode.NOT_COORDINATOR);
+        assertThat(Patience.resultOf(call(numbered(2))).error()).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
     }
 }

@@ -19,7 +19,6 @@ import io.sluice.log.Damage;
 import io.sluice.log.DamagedRangeException;
 import io.sluice.log.LogView;
 import io.sluice.testing.Patience;
-import io.sluice.testing.node.Nodes;
 import io.sluice.testing.node.Readiness;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -339,7 +338,7 @@ class RepairIT {
     private static GiveUpResult giveUp(int node, String topic, long from, long to) {
         CompletableFuture<GiveUpResult> result = new CompletableFuture<>();
         tell(node, topic, new PartitionCommand.GiveUp(from, to, result::complete));
-        return Nodes.await(result);
+        return Patience.resultOf(result);
     }
 
     private static void awaitRepair(int node, String topic) {

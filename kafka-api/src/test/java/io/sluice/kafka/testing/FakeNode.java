@@ -54,6 +54,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** A node without a cluster: partitions in memory, metadata by hand. */
 public class FakeNode implements Node {
@@ -310,8 +311,8 @@ public class FakeNode implements Node {
     }
 
     @Override
-    public <T> Optional<T> findService(Class<T> type) {
-        return Optional.empty();
+    public <T> Stream<T> services(Class<T> type) {
+        return Stream.empty();
     }
 
     @Override

@@ -53,7 +53,8 @@ class InterruptedRestoreIT {
                         folder.resolve("new"),
                         3,
                         id -> Map.of("sluice.tier.store", "s3://unused", "sluice.tier.restore", restores.toString()))
-                .withNodes(options -> options.withBuckets(settings -> store(settings.nodeId() == 3)))) {
+                .withNodes(options -> options.withServices(List.of(BackupService.SERVICE))
+                        .withBuckets(settings -> store(settings.nodeId() == 3)))) {
             List<CompletableFuture<Void>> starts = new ArrayList<>(
                     cluster.members().stream().map(InterruptedRestoreIT::start).toList());
             await("node 3 asks for a log").until(() -> refusals.get() > 0);

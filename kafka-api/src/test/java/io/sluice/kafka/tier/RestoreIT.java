@@ -7,8 +7,11 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.actors.group.GroupCoordinators;
+import io.sluice.cluster.NodeOptions;
 import io.sluice.cluster.SluiceNode;
+import io.sluice.cluster.backup.job.BackupService;
 import io.sluice.cluster.node.NodeStart;
+import io.sluice.cluster.share.ShareGroups;
 import io.sluice.kafka.testing.Cluster;
 import io.sluice.log.OffsetJumps;
 import io.sluice.log.tier.FolderStore;
@@ -69,11 +72,17 @@ class RestoreIT {
     }
 
     private Cluster start(String name, int size, String... more) throws IOException {
-        return Cluster.start(folder.resolve(name), size, id -> settings(more));
+        return new Cluster(folder.resolve(name), size, id -> settings(more))
+                .withNodes(RestoreIT::withBackups)
+                .start();
+    }
+
+    private static NodeOptions withBackups(NodeOptions options) {
+        return options.withServices(List.of(ShareGroups.SERVICE, BackupService.SERVICE));
     }
 
     private Throwable refusal(String name, String... more) {
-        return catchThrowable(() -> Nodes.start(Nodes.options(folder.resolve(name), settings(more))))
+        return catchThrowable(() -> Nodes.start(withBackups(Nodes.options(folder.resolve(name), settings(more)))))
                 .getCause();
     }
 
@@ -165,8 +174,8 @@ class RestoreIT {
                         throw thrown.getCause();
                     }
                 });
-        SluiceNode node = NodeStart.open(Nodes.options(
-                        folder.resolve(name), settings("sluice.tier.store=s3://unused", "sluice.tier.restore=true"))
+        SluiceNode node = NodeStart.open(withBackups(Nodes.options(
+                        folder.resolve(name), settings("sluice.tier.store=s3://unused", "sluice.tier.restore=true")))
                 .withBuckets(settings -> withoutTopics));
         try {
             SluiceNode.Address address = new SluiceNode.Address("127.0.0.1", 9092);

@@ -11,7 +11,7 @@ import io.sluice.connect.ConnectService;
 import io.sluice.engine.supervisor.Engine;
 import io.sluice.http.route.Json;
 import io.sluice.testing.NodeSettings;
-import io.sluice.testing.node.Nodes;
+import io.sluice.testing.Patience;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -72,7 +72,7 @@ class ServiceIT {
 
     @Test
     void itsSettingsShapeItsTopicAndItsRouteSeesItsCoordinators() throws Exception {
-        Nodes.await(broker.node().controller().internalTopic(ExampleService.TOPIC, 90_000));
+        Patience.resultOf(broker.node().controller().internalTopic(ExampleService.TOPIC, 90_000));
 
         await().untilAsserted(() ->
                 assertThat(send(broker, "GET", "/v1/example").body()).contains("\"coordinators\":3"));
@@ -87,7 +87,7 @@ class ServiceIT {
         // Given
         var topic = new Controller.NewTopic(ExampleService.TOPIC.topic(), 1, (short) 1, List.of(), Map.of());
         try (Broker before = start(data, Wiring.STANDARD)) {
-            Nodes.await(before.node().controller().createTopics(List.of(topic), false, 90_000));
+            Patience.resultOf(before.node().controller().createTopics(List.of(topic), false, 90_000));
         }
 
         // When

@@ -17,7 +17,7 @@ import io.sluice.log.AppendResult;
 import io.sluice.log.AppendResult.Rejected;
 import io.sluice.log.batch.BatchBuilder;
 import io.sluice.testing.NodeSettings;
-import io.sluice.testing.node.Nodes;
+import io.sluice.testing.Patience;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -126,6 +126,6 @@ class ValidationRetryIT {
                 .add(0, null, null)
                 .build();
         leader.append(batch, AppendOrigin.CLIENT, (short) 1, 1_000, result::complete);
-        return Nodes.await(result);
+        return Patience.resultOf(result);
     }
 }

@@ -11,9 +11,9 @@ import io.sluice.deploy.http.ThreeBrokers;
 import io.sluice.deploy.stored.SampleMqtt;
 import io.sluice.deploy.testing.SluiceBroker;
 import io.sluice.testing.OwnThread;
+import io.sluice.testing.Patience;
 import io.sluice.testing.mqtt.Packet;
 import io.sluice.testing.mqtt.RawMqtt;
-import io.sluice.testing.node.Nodes;
 import io.sluice.testing.node.Readiness;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -146,7 +146,7 @@ class MqttClusterIT {
         // When
         if (abruptly) {
             // Unlike a broker that closes, this saves no session and hands no partition over.
-            Nodes.await(((SluiceNode) lost.broker().node()).stop());
+            Patience.resultOf(((SluiceNode) lost.broker().node()).stop());
         }
         CompletableFuture<Void> closed = CompletableFuture.runAsync(lost::close, OwnThread::start);
         if (!abruptly) {

@@ -15,7 +15,7 @@ import io.sluice.client.SluiceClient;
 import io.sluice.deploy.http.ThreeBrokers;
 import io.sluice.deploy.testing.SluiceBroker;
 import io.sluice.http.record.NewRecord;
-import io.sluice.testing.node.Nodes;
+import io.sluice.testing.Patience;
 import io.sluice.testing.node.Readiness;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -177,8 +177,8 @@ class SchemaValidationIT {
 
                 assertThat(new RawWriter(broker).post(topic, null, PLAIN).body())
                         .contains(NO_ID);
-                assertThatThrownBy(() -> Nodes.await(socket.done())).hasStackTraceContaining(NO_ID);
-                assertThatThrownBy(() -> Nodes.await(inJvm)).hasStackTraceContaining(NO_ID);
+                assertThatThrownBy(() -> Patience.resultOf(socket.done())).hasStackTraceContaining(NO_ID);
+                assertThatThrownBy(() -> Patience.resultOf(inJvm)).hasStackTraceContaining(NO_ID);
             }
         }
     }

@@ -10,7 +10,7 @@ import io.sluice.cluster.metadata.Controller.ConfigChange;
 import io.sluice.deploy.stored.StoredVersion;
 import io.sluice.deploy.testing.SluiceBroker;
 import io.sluice.schemas.Json;
-import io.sluice.testing.node.Nodes;
+import io.sluice.testing.Patience;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -144,7 +144,7 @@ class TopicOwnerIT {
         set(OWNER, "sluice");
         set("segment.ms", "99999");
 
-        Nodes.await(broker.broker()
+        Patience.resultOf(broker.broker()
                 .node()
                 .controller()
                 .alterConfigs(List.of(new ConfigChange(Controller.ResourceType.TOPIC, TOPIC, true, List.of())), false));

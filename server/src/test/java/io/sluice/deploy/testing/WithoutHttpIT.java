@@ -9,8 +9,8 @@ import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.Controller.NewTopic;
 import io.sluice.deploy.http.ThreeBrokers;
 import io.sluice.http.record.NewRecord;
+import io.sluice.testing.Patience;
 import io.sluice.testing.ReservedPorts;
-import io.sluice.testing.node.Nodes;
 import io.sluice.testing.node.Readiness;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,13 +32,13 @@ class WithoutHttpIT {
                 SluiceBroker two = member(data, 2, ports)) {
             List<Node> nodes = List.of(one.broker().node(), two.broker().node());
             Readiness.awaitMembers(nodes);
-            Nodes.await(nodes.get(0)
+            Patience.resultOf(nodes.get(0)
                     .controller()
                     .createTopics(List.of(new NewTopic("split", 2, (short) 1, List.of(), Map.of())), false, 90_000));
             Readiness.awaitTopic(nodes, "split");
 
             // When
-            List<Appended> appended = Nodes.await(Source.range(0, 999)
+            List<Appended> appended = Patience.resultOf(Source.range(0, 999)
                     .map(number -> NewRecord.of(null, "v" + number).in(number % 2))
                     .via(one.appending("split"))
                     .runWith(Sink.seq(), one.broker().actorSystem()));

@@ -4,15 +4,22 @@ package io.sluice.cluster.backup.job;
 import akka.Done;
 import akka.actor.CoordinatedShutdown;
 import io.sluice.cluster.Node;
+import io.sluice.cluster.backup.Backups;
 import io.sluice.cluster.backup.catalog.BackupCatalog;
 import io.sluice.cluster.backup.catalog.BackupInfo;
 import io.sluice.cluster.backup.cut.Cuts;
 import io.sluice.cluster.backup.job.BackupException.Reason;
 import io.sluice.cluster.backup.job.BackupJob.Kind;
+import io.sluice.cluster.backup.restore.Restore;
 import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.metrics.Meters;
 import io.sluice.cluster.notice.Notice;
+import io.sluice.cluster.notice.NoticeSource;
 import io.sluice.cluster.relay.RequestRelay;
+import io.sluice.cluster.security.acl.Access;
+import io.sluice.cluster.security.acl.Operation;
+import io.sluice.cluster.security.acl.Resource;
+import io.sluice.cluster.service.Restorable;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.ServiceContext;
 import io.sluice.log.ErrorCode;
@@ -40,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * What operators can do with whole backups, on any node. Thread-safe; nothing blocks. A future that fails has a
  * {@link BackupException} as its cause.
  */
-public final class BackupService implements Service.Instance {
+public final class BackupService implements Service.Instance, NoticeSource {
     public static final Service SERVICE = BackupService::new;
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupService.class);
@@ -58,6 +65,8 @@ public final class BackupService implements Service.Instance {
     private final LocalUploads uploads;
     private final Creation creation;
     private final Jobs jobs;
+    private final Backups tiered;
+    private final Restore restore;
     private final RequestRelay<JobRelay.Request, JobRelay.Response> relay;
     private final Executor listings = pool("sluice-backup-list", 1);
     private final AtomicBoolean loading = new AtomicBoolean();
@@ -77,6 +86,8 @@ public final class BackupService implements Service.Instance {
         this.uploads = new LocalUploads(here);
         this.creation = new Creation(here, schedule, here.relay("backup-upload", new UploadRelay(uploads)));
         this.jobs = new Jobs(here, schedule, creation);
+        this.tiered = new Backups(context, node.groups());
+        this.restore = new Restore(context, node.groupAccess(), () -> node.services(Restorable.class));
         this.relay = here.relay("backup", new JobRelay(jobs));
         // A node that stops by itself does not drain its services.
         CoordinatedShutdown.get(context.system())
@@ -98,7 +109,13 @@ public final class BackupService implements Service.Instance {
     }
 
     @Override
+    public List<?> parts() {
+        return List.of(this, restore);
+    }
+
+    @Override
     public void started(Service.Scheduler scheduler) {
+        scheduler.every(tiered.tickInterval(), tiered::tick);
         Meters meters = here.context().meters();
         meters.gauge(
                 "backup.age.seconds",
@@ -146,8 +163,9 @@ public final class BackupService implements Service.Instance {
     }
 
     /** Only the controller has any. */
-    public Stream<Notice> notices(boolean withCause) {
-        return schedule.notices(here.nowMs(), withCause);
+    @Override
+    public Stream<Notice> notices(Access access) {
+        return schedule.notices(here.nowMs(), access.allows(Operation.ALTER, Resource.CLUSTER));
     }
 
     /** The handover must not wait for a store that hangs. */

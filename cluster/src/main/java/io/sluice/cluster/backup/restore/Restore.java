@@ -12,7 +12,8 @@ import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.RestoreSource;
-import io.sluice.cluster.service.Service;
+import io.sluice.cluster.service.Restorable;
+import io.sluice.cluster.service.Restorer;
 import io.sluice.cluster.service.ServiceContext;
 import io.sluice.cluster.tier.StoreLocation;
 import io.sluice.log.ErrorCode;
@@ -22,7 +23,6 @@ import io.sluice.log.tier.ObjectStore;
 import io.sluice.log.tier.Tier;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -30,6 +30,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * restore is under way. Until the controller has ended it, no node becomes ready. So an interrupted
  * restore continues at the next start, with or without {@code --restore}.
  */
-public final class Restore {
+public final class Restore implements Restorer {
     private static final Logger LOG = LoggerFactory.getLogger(Restore.class);
     private static final long RETRY_MS = 200;
     private static final long REPORT_MS = 10_000;
@@ -47,8 +48,7 @@ public final class Restore {
     private final ServiceContext node;
     private final Supplier<Tier> tier;
     private final GroupAccess groups;
-    private final BooleanSupplier isController;
-    private final List<Service.Instance> services;
+    private final Supplier<Stream<Restorable>> services;
     private final RestoreGate gate;
 
     /** Null before the first attempt. Only one runs at a time. */
@@ -64,26 +64,15 @@ public final class Restore {
 
     private volatile String obstacle = "the controller has not finished; see its log";
 
-    public Restore(
-            ServiceContext node,
-            Supplier<Tier> tier,
-            GroupAccess groups,
-            BooleanSupplier isController,
-            List<Service.Instance> services,
-            RestoreGate gate) {
+    public Restore(ServiceContext node, GroupAccess groups, Supplier<Stream<Restorable>> services) {
         this.node = node;
-        this.tier = tier;
+        this.tier = node.tier();
         this.groups = groups;
-        this.isController = isController;
         this.services = services;
-        this.gate = gate;
+        this.gate = node.restoreGate();
     }
 
-    /**
-     * Reads the backup if {@code sluice.tier.restore} asks for it, and fails with a {@link StartupException} if there is none.
-     *
-     * @param ownCluster of the data directory; null if it has no data
-     */
+    @Override
     public CompletionStage<Void> prepare(String ownCluster) {
         String wanted = node.options().settings().string("sluice.tier.restore");
         if (wanted.equalsIgnoreCase("false")) {
@@ -109,7 +98,7 @@ public final class Restore {
         }
     }
 
-    /** What to ask the controller first. */
+    @Override
     public ControllerRequest<ErrorCode> firstRequest(ControllerRequest.Bootstrap plain) {
         return plan == null
                 ? plain
@@ -119,7 +108,7 @@ public final class Restore {
                         plan.records());
     }
 
-    /** @throws StartupException if another cluster was there before the {@link #firstRequest} */
+    @Override
     public void checkCluster() {
         if (plan == null) {
             return;
@@ -143,7 +132,7 @@ public final class Restore {
         }
     }
 
-    /** Completes when no restore is under way. It has no time limit. */
+    @Override
     public CompletionStage<Void> finish(BooleanSupplier stopping) {
         ClusterImage image = node.images().image();
         if (!image.tier().restoring()) {
@@ -199,7 +188,7 @@ public final class Restore {
         }
         downloaded.join();
         ClusterImage image = node.images().image();
-        if (!isController.getAsBoolean() || !image.tier().restoring()) {
+        if (!node.controllers().isHere() || !image.tier().restoring()) {
             return;
         }
         try {
@@ -234,7 +223,7 @@ public final class Restore {
     }
 
     private void restoreServices() throws IOException {
-        for (Service.Instance service : services) {
+        for (Restorable service : services.get().toList()) {
             service.restore(tier.get().store());
         }
     }

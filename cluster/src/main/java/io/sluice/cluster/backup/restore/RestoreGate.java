@@ -32,12 +32,12 @@ public final class RestoreGate implements MetadataPublisher.ChangeListener {
      * Whether this node has to download its logs. The gate then waits for {@link #open}, even if the others end the restore, as
      * they may when a node has lost its disk meanwhile.
      */
-    synchronized boolean beginDownloads() {
+    public synchronized boolean beginDownloads() {
         downloading = RestoreSource.of(newest).isPresent();
         return downloading;
     }
 
-    synchronized void open() {
+    public synchronized void open() {
         open = true;
         pass();
     }

@@ -2,13 +2,13 @@
 package io.sluice.cluster.security.acl;
 
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
-import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.security.AuditLog;
 import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.security.RefusalLog;
+import io.sluice.cluster.security.SecuredCluster;
+import io.sluice.cluster.security.SecuredCluster.Sources;
 import io.sluice.cluster.security.Session;
 import io.sluice.cluster.security.UserText;
-import io.sluice.cluster.security.acl.DeadLetterSources.Sources;
 import java.time.InstantSource;
 import java.util.List;
 
@@ -45,8 +45,8 @@ public final class Access {
         this(
                 session,
                 authorizer,
-                new EngineRights(session.identity(), () -> ClusterImage.EMPTY),
-                new DeadLetterSources(() -> ClusterImage.EMPTY),
+                new EngineRights(session.identity(), () -> SecuredCluster.NONE),
+                new DeadLetterSources(() -> SecuredCluster.NONE),
                 audit);
     }
 

@@ -7,10 +7,10 @@ import static io.sluice.cluster.security.acl.Operation.DESCRIBE_CONFIGS;
 import static io.sluice.cluster.security.acl.Operation.READ;
 import static io.sluice.cluster.security.acl.Operation.WRITE;
 
-import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.security.Identity;
 import io.sluice.cluster.security.Job;
+import io.sluice.cluster.security.SecuredCluster;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
@@ -33,16 +33,16 @@ public final class EngineRights {
     private static final int USE = READ.bit() | WRITE.bit() | DESCRIBE.bit() | CREATE.bit() | DESCRIBE_CONFIGS.bit();
 
     private final Identity identity;
-    private final Supplier<? extends MetadataImage> metadata;
+    private final Supplier<? extends SecuredCluster> metadata;
     private final Supplier<SinkGroups> sinkGroups;
 
     /** The rights on a node that knows no sinks. */
-    public EngineRights(Identity identity, Supplier<? extends MetadataImage> metadata) {
+    public EngineRights(Identity identity, Supplier<? extends SecuredCluster> metadata) {
         this(identity, metadata, () -> SinkGroups.NONE);
     }
 
     public EngineRights(
-            Identity identity, Supplier<? extends MetadataImage> metadata, Supplier<SinkGroups> sinkGroups) {
+            Identity identity, Supplier<? extends SecuredCluster> metadata, Supplier<SinkGroups> sinkGroups) {
         this.sinkGroups = sinkGroups;
         this.identity = identity;
         this.metadata = metadata;
@@ -50,7 +50,7 @@ public final class EngineRights {
 
     /** The engine to which a resource belongs, or null. */
     EngineResources owner(Resource resource) {
-        MetadataImage image = metadata.get();
+        SecuredCluster image = metadata.get();
         for (EngineResources engine : EngineResources.ALL) {
             if (engine.reserves(resource, image)) {
                 return engine;
@@ -139,7 +139,7 @@ public final class EngineRights {
     private static int ofConnector(String connector, Resource resource, boolean reserved) {
         String name = resource.name();
         return switch (resource.type()) {
-            case TOPIC -> reserved && name.equals(EngineResources.CONNECT_OFFSETS.topic()) ? USE : 0;
+            case TOPIC -> reserved && name.equals(EngineResources.CONNECT_OFFSETS) ? USE : 0;
             case GROUP -> (EngineResources.SINK_PREFIX + connector).equals(name) ? USE | Operation.DELETE.bit() : 0;
             case TRANSACTIONAL_ID -> isTask(name, EngineResources.CONNECT.group() + "-" + connector + "-") ? USE : 0;
             default -> 0;

@@ -15,9 +15,9 @@ import io.sluice.cluster.config.DeadLetterTopics;
 import io.sluice.cluster.config.GroupConfig;
 import io.sluice.cluster.config.GroupConfigs;
 import io.sluice.cluster.metadata.ClusterFeature;
+import io.sluice.cluster.metadata.EngineTopics;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
-import io.sluice.cluster.security.EngineResources;
 import io.sluice.cluster.security.UserText;
 import io.sluice.cluster.security.acl.Access;
 import io.sluice.cluster.security.acl.Operation;
@@ -137,7 +137,7 @@ public final class Queues {
     public TopicInfo topic(String name) {
         return node.metadata()
                 .topic(name)
-                .filter(topic -> !EngineResources.owns(topic))
+                .filter(topic -> !EngineTopics.isOwned(topic))
                 .orElseThrow(() -> new SubscriptionException(
                         SubscriptionException.Code.UNKNOWN_TOPIC,
                         "topic " + UserText.quoted(name) + " does not exist"));

@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -181,8 +182,9 @@ class MetadataBackupTest {
                 BrokerSettings.parse(Map.of("sluice.tier.store", folder.toString(), "sluice.tier.restore", "true"));
         var options = NodeOptions.of(settings, Path.of("target", "unused"));
         var images = Publishers.of(new MetadataRecord.ClusterCreated("other", 8));
-        var node = new ServiceContext(options, null, null, null, images, null, null, null, null, Runnable::run);
-        Restore restore = new Restore(node, () -> null, GroupAccess.NONE, () -> false, List.of(), null);
+        var node = new ServiceContext(
+                options, null, null, null, images, null, null, null, null, Runnable::run, null, null, null);
+        Restore restore = new Restore(node, GroupAccess.NONE, Stream::empty);
         restore.prepare(null).toCompletableFuture().join();
 
         assertThatThrownBy(restore::checkCluster)

@@ -72,7 +72,8 @@ class RestorePlanTest {
     private String restore(Map<String, String> settings) throws IOException {
         var options = NodeOptions.of(BrokerSettings.parse(settings), Path.of("unused"))
                 .withClock(LATER);
-        var node = new ServiceContext(options, null, null, null, null, null, null, restored.rules, null, null);
+        var node = new ServiceContext(
+                options, null, null, null, null, null, null, restored.rules, null, null, null, null, null);
         RestorePlan plan = RestorePlan.of(store, BackupChoice.of(store, "true"), node);
         restored.run(
                 new ControllerRequest.Restore(new ControllerRequest.Bootstrap("c", 8, List.of(4, 5)), plan.records()));

@@ -13,6 +13,7 @@ import io.sluice.kafka.testing.Cluster;
 import io.sluice.mqtt.session.ClientSummary;
 import io.sluice.mqtt.session.Clients;
 import io.sluice.testing.Checkout;
+import io.sluice.testing.Patience;
 import io.sluice.testing.TestCertificate;
 import io.sluice.testing.TokenIssuer;
 import io.sluice.testing.mqtt.Connect;
@@ -21,7 +22,6 @@ import io.sluice.testing.mqtt.Property;
 import io.sluice.testing.mqtt.RawMqtt;
 import io.sluice.testing.mqtt.Subscribe;
 import io.sluice.testing.mqtt.Version;
-import io.sluice.testing.node.Nodes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -143,9 +143,9 @@ class MqttSecurityIT {
         await("no connection is left").pollDelay(Duration.ZERO).until(() -> connections.value() == 0);
         Clients clients = broker.member(1).node().service(Clients.class);
         await("no session is left").pollDelay(Duration.ZERO).until(() -> {
-            List<ClientSummary> left =
-                    Nodes.await(clients.list("", "", "", Clients.PAGE_MAX)).clients();
-            left.forEach(session -> Nodes.await(clients.remove(session.clientId())));
+            List<ClientSummary> left = Patience.resultOf(clients.list("", "", "", Clients.PAGE_MAX))
+                    .clients();
+            left.forEach(session -> Patience.resultOf(clients.remove(session.clientId())));
             return left.isEmpty();
         });
     }
@@ -451,7 +451,8 @@ class MqttSecurityIT {
         assertThat(above.number(Property.SESSION_EXPIRY)).isEqualTo(900);
         assertThat(without.number(Property.SERVER_KEEP_ALIVE)).isEqualTo(600);
         assertThat(below.all(Property.SERVER_KEEP_ALIVE)).isSubsetOf(599L);
-        assertThat(Nodes.await(broker.member(1).node().service(Clients.class).list("", "", "", 10))
+        assertThat(Patience.resultOf(
+                                broker.member(1).node().service(Clients.class).list("", "", "", 10))
                         .clients())
                 .map(session -> session.clientId() + " " + session.expirySeconds())
                 .containsExactly("above 900", "below 899", "old 900", "without 0");
@@ -461,7 +462,7 @@ class MqttSecurityIT {
         routed = !routes.isEmpty();
         var change = new AlterConfigOp(new ConfigEntry("sluice.mqtt.routes", routes), AlterConfigOp.OpType.SET);
         var cluster = new ConfigResource(ConfigResource.Type.BROKER, "");
-        Nodes.await(admin.incrementalAlterConfigs(Map.of(cluster, List.of(change)))
+        Patience.resultOf(admin.incrementalAlterConfigs(Map.of(cluster, List.of(change)))
                 .all()
                 .toCompletionStage());
     }

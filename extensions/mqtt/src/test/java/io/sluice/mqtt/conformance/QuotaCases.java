@@ -6,11 +6,11 @@ import static io.sluice.testing.mqtt.Publish.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.testing.Patience;
 import io.sluice.testing.mqtt.Bytes;
 import io.sluice.testing.mqtt.Property;
 import io.sluice.testing.mqtt.RawMqtt;
 import io.sluice.testing.mqtt.Version;
-import io.sluice.testing.node.Nodes;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -141,7 +141,7 @@ abstract class QuotaCases {
     private static void alterQuota(Map<String, String> entity, String key, Double value) {
         var change = new ClientQuotaAlteration(
                 new ClientQuotaEntity(entity), List.of(new ClientQuotaAlteration.Op(key, value)));
-        Nodes.await(
+        Patience.resultOf(
                 MqttSecurityIT.admin.alterClientQuotas(List.of(change)).all().toCompletionStage());
     }
 

@@ -20,12 +20,13 @@ import io.sluice.mqtt.session.ClientSummary;
 import io.sluice.mqtt.session.Clients;
 import io.sluice.testing.LogLines;
 import io.sluice.testing.NodeSettings;
+import io.sluice.testing.Patience;
 import io.sluice.testing.mqtt.Connect;
 import io.sluice.testing.mqtt.PacketType;
 import io.sluice.testing.mqtt.Property;
 import io.sluice.testing.mqtt.RawMqtt;
 import io.sluice.testing.mqtt.Version;
-import io.sluice.testing.node.Nodes;
+import io.sluice.testing.node.OpenSecurity;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.Map;
@@ -87,7 +88,7 @@ class SessionRetentionIT {
                     .subscribe("commands", 1)
                     .disconnect();
             Supplier<ClientSummary> session =
-                    () -> Nodes.await(node.service(Clients.class).list("truck", "", "", 1))
+                    () -> Patience.resultOf(node.service(Clients.class).list("truck", "", "", 1))
                             .clients()
                             .getFirst();
             await().until(() -> session.get().node() < 0);
@@ -103,7 +104,7 @@ class SessionRetentionIT {
 
             // Then
             await().untilAsserted(
-                            () -> assertThat(node.service(MissedRecords.class).notices())
+                            () -> assertThat(node.service(MissedRecords.class).notices(OpenSecurity.access()))
                                     .singleElement()
                                     .asString()
                                     .contains("MQTT session has missed 1 deleted record of mqtt"));

@@ -221,7 +221,7 @@ class OutputIT {
     void aLongPauseDoesNotKeepAClosedConnectionInMemory() throws IOException {
         // Given a subscriber that must pause for days
         var slow = new QuotaChange(new QuotaEntity(null, "slow", null), "consumer_byte_rate", 1);
-        Nodes.await(node.controller().alterQuotas(List.of(slow), (int) Patience.WITHIN.toMillis()));
+        Patience.resultOf(node.controller().alterQuotas(List.of(slow), (int) Patience.WITHIN.toMillis()));
         RawMqtt client = connect(client("slow")).subscribe("map", 0);
         WeakReference<Channel> channel = latest;
         connect(client("office")).publish(message("map", LARGE).qos(1));

@@ -97,7 +97,10 @@ class NodeFeedIT {
                     given.partitions(),
                     given.rules(),
                     given.remoteLogs(),
-                    given.background());
+                    given.background(),
+                    given.controllers(),
+                    given.tier(),
+                    given.restoreGate());
             routes = new NodeRoutes(opened);
             feed = new NodeFeed(opened, context, routes, MqttLimits.of(opened.settings()));
             return new Instance() {
@@ -124,7 +127,7 @@ class NodeFeedIT {
         Client(String filter) {
             CompletableFuture<Map<PartitionId, Long>> changed = new CompletableFuture<>();
             feed.change(this, filters(filter), List.of(), changed::complete);
-            Nodes.await(changed);
+            Patience.resultOf(changed);
         }
 
         @Override
@@ -157,7 +160,7 @@ class NodeFeedIT {
         create("old");
         publish("old/1", "history");
         assertThat(node.metadata().topics()).doesNotContainKeys("mqtt", NodeFeed.TOPIC.topic());
-        Nodes.await(feed.start());
+        Patience.resultOf(feed.start());
     }
 
     @AfterAll
@@ -166,7 +169,7 @@ class NodeFeedIT {
     }
 
     private static PartitionId create(String topic) {
-        Nodes.await(routes.create(topic));
+        Patience.resultOf(routes.create(topic));
         Readiness.awaitTopic(List.of(node), topic);
         return partition(topic);
     }
@@ -196,7 +199,8 @@ class NodeFeedIT {
         ProducerRecord made = own.record(message, own.target(message.topic()));
         var record = new ProducerRecord(partition, timestampMs, made.key(), made.value(), made.headers());
         TopicInfo topic = node.metadata().topic(name).orElseThrow();
-        Nodes.await(node.producer().prepare(topic, List.of(record), producer).send(Acks.ALL, TIMEOUT_MS));
+        Patience.resultOf(
+                node.producer().prepare(topic, List.of(record), producer).send(Acks.ALL, TIMEOUT_MS));
     }
 
     private static double count(String metric) {
@@ -208,26 +212,26 @@ class NodeFeedIT {
         var op = new Controller.ConfigOp(
                 NodeRoutes.SETTING, value == null ? Controller.Operation.DELETE : Controller.Operation.SET, value);
         var change = new Controller.ConfigChange(Controller.ResourceType.BROKER, "", false, List.of(op));
-        assertThat(Nodes.await(node.controller().alterConfigs(List.of(change), false)))
+        assertThat(Patience.resultOf(node.controller().alterConfigs(List.of(change), false)))
                 .allMatch(result -> result.error() == ErrorCode.NONE);
         // The feed must have seen the change before a test moves the clock.
-        Nodes.await(context.controller().catchUp());
+        Patience.resultOf(context.controller().catchUp());
     }
 
     private static <R extends TransactionResponse> R ask(TransactionRequest<R> request) {
         return await().until(
-                        () -> Nodes.await(node.transactionAccess().ask(request, TIMEOUT_MS)),
+                        () -> Patience.resultOf(node.transactionAccess().ask(request, TIMEOUT_MS)),
                         response -> response.error() == ErrorCode.NONE);
     }
 
     private static void deleteRecords(PartitionId partition, long before) {
         CompletableFuture<ErrorCode> deleted = new CompletableFuture<>();
         node.leader(partition.topicId(), 0).deleteRecords(before, (error, start) -> deleted.complete(error));
-        assertThat(Nodes.await(deleted)).isEqualTo(ErrorCode.NONE);
+        assertThat(Patience.resultOf(deleted)).isEqualTo(ErrorCode.NONE);
     }
 
     private static void awaitCheckpoint(PartitionId partition, long position) {
-        Nodes.await(node.subscriptions()
+        Patience.resultOf(node.subscriptions()
                 .subscribe(SubscriptionRequest.of(StartPosition.earliest(), NodeFeed.TOPIC.topic()))
                 .mapConcat(
                         event -> event instanceof SubscriptionEvent.Records found ? found.records() : List.<Record>of())
@@ -273,7 +277,7 @@ class NodeFeedIT {
 
         assertThat(client.until("plain")).containsExactly("plain");
         assertThat(feed.retained("atomic/1")).isNull();
-        assertThat(Nodes.await(feed.read(partition, 0)).messages())
+        assertThat(Patience.resultOf(feed.read(partition, 0)).messages())
                 .map(Samples::text)
                 .containsExactly("plain");
     }
@@ -285,14 +289,14 @@ class NodeFeedIT {
         publish("again/1", "first");
         client.until("first");
 
-        Nodes.await(node.controller().deleteTopics(List.of(first.topicId()), TIMEOUT_MS));
+        Patience.resultOf(node.controller().deleteTopics(List.of(first.topicId()), TIMEOUT_MS));
         PartitionId second = create("again");
         publish("again/2", "second");
 
         assertThat(client.until("second")).containsExactly("first", "second");
         assertThat(feed.retained("again/1")).isNull();
         assertThat(feed.positions()).containsKey(second).doesNotContainKey(first);
-        assertThat(Nodes.await(feed.read(first, 0))).isEqualTo(new Chunk(List.of(), Long.MAX_VALUE, false));
+        assertThat(Patience.resultOf(feed.read(first, 0))).isEqualTo(new Chunk(List.of(), Long.MAX_VALUE, false));
     }
 
     @Test
@@ -300,7 +304,7 @@ class NodeFeedIT {
         create("grown");
         Client client = new Client("grown/#");
 
-        Nodes.await(node.controller()
+        Patience.resultOf(node.controller()
                 .createPartitions(List.of(new Controller.NewPartitions("grown", 2, List.of())), false, TIMEOUT_MS));
         write("grown/1", "early", 1, 1, null);
 
@@ -322,7 +326,7 @@ class NodeFeedIT {
         NOW_MS.addAndGet(A_MINUTE_MS);
         await().until(() -> !feed.positions().containsKey(partition));
         assertThat(feed.retained("late/2")).isNull();
-        assertThat(Nodes.await(feed.read(partition, 1)).next()).isEqualTo(Long.MAX_VALUE);
+        assertThat(Patience.resultOf(feed.read(partition, 1)).next()).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test
@@ -354,7 +358,7 @@ class NodeFeedIT {
 
         open(ROUTES + ",unseen/#=unseen");
 
-        Nodes.await(feed.start());
+        Patience.resultOf(feed.start());
         await().until(() -> feed.positions().containsKey(partition));
         assertThat(count("feed.late.starts")).isOne();
     }
@@ -375,7 +379,7 @@ class NodeFeedIT {
         publishAsClient("moved/3", "meanwhile");
 
         // Then
-        assertThat(Nodes.await(feed.read(partition, 2)).messages())
+        assertThat(Patience.resultOf(feed.read(partition, 2)).messages())
                 .map(Samples::text)
                 .containsExactly("meanwhile");
         assertThat(client.until("meanwhile")).containsExactly("before", "meanwhile");
@@ -396,7 +400,7 @@ class NodeFeedIT {
         double before = count("feed.reads.skipped");
 
         // When
-        Chunk chunk = Nodes.await(feed.read(partition, 0));
+        Chunk chunk = Patience.resultOf(feed.read(partition, 0));
 
         // Then
         assertThat(chunk.messages()).isEmpty();
@@ -458,8 +462,8 @@ class NodeFeedIT {
 
         deleteRecords(partition, 2);
 
-        assertThat(Nodes.await(feed.read(partition, 0))).isEqualTo(new Chunk(List.of(), 2, true));
-        assertThat(Nodes.await(feed.read(partition, 2)).messages())
+        assertThat(Patience.resultOf(feed.read(partition, 0))).isEqualTo(new Chunk(List.of(), 2, true));
+        assertThat(Patience.resultOf(feed.read(partition, 2)).messages())
                 .map(Samples::text)
                 .containsExactly("2", "3");
     }
@@ -479,7 +483,7 @@ class NodeFeedIT {
         // When
         stop();
         open(ROUTES);
-        Nodes.await(feed.start());
+        Patience.resultOf(feed.start());
 
         // Then
         assertThat(new Client("kept/#").payloads).isEmpty();

@@ -10,7 +10,7 @@ import io.sluice.cluster.produce.ProducerStream;
 import io.sluice.mqtt.message.Message;
 import io.sluice.mqtt.message.MessageProperties;
 import io.sluice.mqtt.message.Reason;
-import io.sluice.testing.node.Nodes;
+import io.sluice.testing.Patience;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -70,7 +70,7 @@ class LingerIT {
         lingering.remove().run();
 
         // Then
-        assertThat(results).map(Nodes::await).containsOnly(Reason.SUCCESS);
+        assertThat(results).map(Patience::resultOf).containsOnly(Reason.SUCCESS);
         assertThat(lingering).isEmpty();
     }
 
@@ -83,7 +83,7 @@ class LingerIT {
         lingering.remove().run();
 
         // Then
-        assertThat(results).map(Nodes::await).containsOnly(Reason.SUCCESS);
+        assertThat(results).map(Patience::resultOf).containsOnly(Reason.SUCCESS);
         assertThat(lingering).isEmpty();
     }
 
@@ -91,7 +91,7 @@ class LingerIT {
         var result = new CompletableFuture<Reason>();
         var message = new Message("a/b", "one".getBytes(UTF_8), 1, false, "client", MessageProperties.NONE);
         publisher.publish(message, Runnable::run, result::complete);
-        assertThat(Nodes.await(result)).isEqualTo(Reason.SUCCESS);
+        assertThat(Patience.resultOf(result)).isEqualTo(Reason.SUCCESS);
     }
 
     private List<CompletableFuture<Reason>> add(String topic, int count, int bytes) {

@@ -16,6 +16,7 @@ import io.sluice.mqtt.message.MessageProperties;
 import io.sluice.mqtt.message.Reason;
 import io.sluice.mqtt.route.NodeRoutes;
 import io.sluice.mqtt.route.Routes;
+import io.sluice.testing.Patience;
 import io.sluice.testing.node.Nodes;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -89,13 +90,13 @@ class NodePublisherIT {
         List<CompletableFuture<Reason>> results =
                 values.stream().map(value -> publish(topic, value)).toList();
         shared.gate.complete(null);
-        return results.stream().map(Nodes::await).toList();
+        return results.stream().map(Patience::resultOf).toList();
     }
 
     private Reason once(NodePublisher through, String value, long sequence) {
         var result = new CompletableFuture<Reason>();
         through.publishOnce(message("once/1", value), "session", sequence, 0, executor, result::complete);
-        return Nodes.await(result);
+        return Patience.resultOf(result);
     }
 
     private static List<String> numbers(int count) {
@@ -105,7 +106,7 @@ class NodePublisherIT {
     private static ConfigResult setRoutes(String broker, String routes) {
         var set = new ConfigOp(NodeRoutes.SETTING, Controller.Operation.SET, routes);
         var change = new ConfigChange(Controller.ResourceType.BROKER, broker, false, List.of(set));
-        return Nodes.await(shared.node.controller().alterConfigs(List.of(change), false))
+        return Patience.resultOf(shared.node.controller().alterConfigs(List.of(change), false))
                 .get(0);
     }
 
@@ -170,13 +171,13 @@ class NodePublisherIT {
     @Test
     void aDeletedTopicIsCreatedAgain() {
         // Given
-        Nodes.await(publish("again/1", "old"));
-        Nodes.await(shared.node
+        Patience.resultOf(publish("again/1", "old"));
+        Patience.resultOf(shared.node
                 .controller()
                 .deleteTopics(List.of(shared.topic("again").id()), 90_000));
 
         // When
-        Reason result = Nodes.await(publish("again/1", "new"));
+        Reason result = Patience.resultOf(publish("again/1", "new"));
 
         // Then
         assertThat(result).isEqualTo(Reason.SUCCESS);
@@ -186,8 +187,8 @@ class NodePublisherIT {
     @Test
     void keysSpreadOverNewPartitions() {
         // Given
-        Nodes.await(publish("grown/first", "first"));
-        Nodes.await(shared.node
+        Patience.resultOf(publish("grown/first", "first"));
+        Patience.resultOf(shared.node
                 .controller()
                 .createPartitions(List.of(new NewPartitions("grown", 3, List.of())), false, 90_000));
 
@@ -221,18 +222,19 @@ class NodePublisherIT {
         shared.verdicts =
                 invalid -> tries.incrementAndGet() == 1 ? new Rejected(ErrorCode.REQUEST_TIMED_OUT, "slow") : invalid;
 
-        assertThat(Nodes.await(publish("unsure/1", "bad")).code()).isEqualTo(Reason.SERVER_UNAVAILABLE);
+        assertThat(Patience.resultOf(publish("unsure/1", "bad")).code()).isEqualTo(Reason.SERVER_UNAVAILABLE);
     }
 
     @Test
     void writingGoesOnAfterAFailure() {
         // Given
         shared.verdicts = none -> new Rejected(ErrorCode.KAFKA_STORAGE_ERROR, "broken");
-        assertThat(Nodes.await(publish("failed/1", "lost"))).isEqualTo(new Reason(Reason.SERVER_UNAVAILABLE, "broken"));
+        assertThat(Patience.resultOf(publish("failed/1", "lost")))
+                .isEqualTo(new Reason(Reason.SERVER_UNAVAILABLE, "broken"));
         shared.verdicts = UnaryOperator.identity();
 
         // When
-        Reason result = Nodes.await(publish("failed/1", "kept"));
+        Reason result = Patience.resultOf(publish("failed/1", "kept"));
 
         // Then
         assertThat(result).isEqualTo(Reason.SUCCESS);
@@ -251,7 +253,7 @@ class NodePublisherIT {
         assertThat(results.subList(5, 8))
                 .allMatch(reason -> reason.code() == Reason.SERVER_UNAVAILABLE
                         && reason.text().contains(WaitingWrites.SETTING));
-        assertThat(Nodes.await(publish("full/1", "later"))).isEqualTo(Reason.SUCCESS);
+        assertThat(Patience.resultOf(publish("full/1", "later"))).isEqualTo(Reason.SUCCESS);
         assertThat(shared.values("full")).hasSize(6);
     }
 
@@ -295,7 +297,7 @@ class NodePublisherIT {
 
         // Then
         assertThat(result.error()).isEqualTo(ErrorCode.NONE);
-        assertThat(Nodes.await(publish("late/1", "routed"))).isEqualTo(Reason.SUCCESS);
+        assertThat(Patience.resultOf(publish("late/1", "routed"))).isEqualTo(Reason.SUCCESS);
         assertThat(shared.values("late")).containsExactly("routed");
     }
 }

@@ -20,6 +20,7 @@ import io.sluice.log.ErrorCode;
 import io.sluice.log.batch.Record;
 import io.sluice.log.batch.RecordView;
 import io.sluice.mqtt.route.NodeRoutes;
+import io.sluice.testing.Patience;
 import io.sluice.testing.node.Nodes;
 import io.sluice.testing.node.Readiness;
 import java.nio.ByteBuffer;
@@ -77,7 +78,7 @@ final class PublisherNode implements Service, AutoCloseable {
 
     void create(String name, int partitions, Map<String, String> configs) {
         var topic = new NewTopic(name, partitions, (short) 1, List.of(), configs);
-        assertThat(Nodes.await(node.controller().createTopics(List.of(topic), false, 90_000)))
+        assertThat(Patience.resultOf(node.controller().createTopics(List.of(topic), false, 90_000)))
                 .allMatch(result -> result.error() == ErrorCode.NONE);
         Readiness.awaitTopic(List.of(node), name);
     }
@@ -94,7 +95,7 @@ final class PublisherNode implements Service, AutoCloseable {
                         each -> node.leader(topic.id(), each.partition()).view().highWatermark())
                 .sum();
         long[] seen = {0};
-        return Nodes.await(node.subscriptions()
+        return Patience.resultOf(node.subscriptions()
                 .internal()
                 .subscribe(SubscriptionRequest.of(StartPosition.earliest(), name))
                 .collectType(SubscriptionEvent.Records.class)

@@ -22,6 +22,7 @@ import io.sluice.mqtt.session.ClientSummary;
 import io.sluice.mqtt.session.Clients;
 import io.sluice.testing.Checkout;
 import io.sluice.testing.LogLines;
+import io.sluice.testing.Patience;
 import io.sluice.testing.TokenIssuer;
 import io.sluice.testing.node.Nodes;
 import java.net.URI;
@@ -111,7 +112,7 @@ class ClientRoutesIT {
                 .withServices(List.of(ShareGroups.SERVICE, (opened, context) -> SESSIONS)));
         server = HttpServer.start(
                 node, HttpOptions.of(node.settings(), "127.0.0.1", 0, meters).withApis(List.of(new MqttApi())));
-        Nodes.await(node.controller()
+        Patience.resultOf(node.controller()
                 .createAcls(List.of(
                         Acl.allow(Principal.user("viewer"), Operation.DESCRIBE, Resource.CLUSTER),
                         Acl.allow(Principal.user("admin"), Operation.ALTER, Resource.CLUSTER))));

@@ -94,7 +94,7 @@ class SharedSubscriptionsIT {
         node = Nodes.start(Nodes.options(data, settings)
                 .withServices(List.of(ShareGroups.SERVICE, new Shares()))
                 .withMetrics(METERS));
-        Nodes.await(new NodeRoutes(node).create("mqtt"));
+        Patience.resultOf(new NodeRoutes(node).create("mqtt"));
     }
 
     @AfterEach
@@ -116,7 +116,7 @@ class SharedSubscriptionsIT {
 
     private TestMember join(String name, String filter) {
         TestMember member = tryJoin(OpenSecurity.access(), name, filter);
-        assertThat(Nodes.await(member.started)).isEqualTo(Reason.SUCCESS);
+        assertThat(Patience.resultOf(member.started)).isEqualTo(Reason.SUCCESS);
         return member;
     }
 
@@ -129,7 +129,8 @@ class SharedSubscriptionsIT {
                 .map(value -> new ProducerRecord(
                         0, ProducerRecord.NOW, key.getBytes(UTF_8), value.getBytes(UTF_8), List.of()))
                 .toList();
-        Nodes.await(node.producer().prepare(topic(topic), records, producer).send(Acks.ALL, TIMEOUT_MS));
+        Patience.resultOf(
+                node.producer().prepare(topic(topic), records, producer).send(Acks.ALL, TIMEOUT_MS));
     }
 
     private static void publish(String mqttTopic, List<String> payloads) {
@@ -146,19 +147,19 @@ class SharedSubscriptionsIT {
 
     private static ShareResponse.Described progress(String group) {
         var key = new ShareKey(group, topic("mqtt").id(), 0);
-        return Nodes.await(node.service(QueueService.class).queues().ask(new ShareRequest.Describe(key)));
+        return Patience.resultOf(node.service(QueueService.class).queues().ask(new ShareRequest.Describe(key)));
     }
 
     private static void set(Controller.ResourceType type, String name, String key, String value) {
         var op = new Controller.ConfigOp(key, Controller.Operation.SET, value);
         var change = new Controller.ConfigChange(type, name, false, List.of(op));
-        assertThat(Nodes.await(node.controller().alterConfigs(List.of(change), false)))
+        assertThat(Patience.resultOf(node.controller().alterConfigs(List.of(change), false)))
                 .allMatch(result -> result.error() == ErrorCode.NONE);
     }
 
     private static <R extends TransactionResponse> R ask(TransactionRequest<R> request) {
         return await().until(
-                        () -> Nodes.await(node.transactionAccess().ask(request, TIMEOUT_MS)),
+                        () -> Patience.resultOf(node.transactionAccess().ask(request, TIMEOUT_MS)),
                         response -> response.error() == ErrorCode.NONE);
     }
 
@@ -315,20 +316,20 @@ class SharedSubscriptionsIT {
         Access access = node.security().access(new Session(ann, InetAddress.getLoopbackAddress(), "mqtt"));
         Acl onTopic = Acl.allow(ann, Operation.READ, Resource.topic("mqtt"));
         for (Acl missing : List.of(Acl.allow(ann, Operation.READ, Resource.group("mqtt:a/secret")), onTopic)) {
-            Reason refusal = Nodes.await(tryJoin(access, "a", "secret").started);
+            Reason refusal = Patience.resultOf(tryJoin(access, "a", "secret").started);
             assertThat(refusal.code()).isEqualTo(Reason.NOT_AUTHORIZED);
             assertThat(refusal.text()).contains('"' + missing.pattern().name() + '"');
-            Nodes.await(node.controller().createAcls(List.of(missing)));
+            Patience.resultOf(node.controller().createAcls(List.of(missing)));
         }
         TestMember member = tryJoin(access, "a", "secret").acceptAll();
-        assertThat(Nodes.await(member.started)).isEqualTo(Reason.SUCCESS);
+        assertThat(Patience.resultOf(member.started)).isEqualTo(Reason.SUCCESS);
 
         // When
-        Nodes.await(node.controller().deleteAcls(List.of(AclFilter.of(onTopic))));
+        Patience.resultOf(node.controller().deleteAcls(List.of(AclFilter.of(onTopic))));
         publish("secret", List.of("for others"));
 
         // Then
-        assertThat(Nodes.await(member.failed).code()).isEqualTo(Reason.NOT_AUTHORIZED);
+        assertThat(Patience.resultOf(member.failed).code()).isEqualTo(Reason.NOT_AUTHORIZED);
         assertThat(member.payloads()).isEmpty();
         assertThat(join("a", "secret").acceptAll().awaitMessages(1)).containsExactly("for others");
     }
@@ -337,7 +338,7 @@ class SharedSubscriptionsIT {
     void aLimitOfShareGroupsIsAnExceededQuotaAndLeavesNoSetting() {
         IntStream.range(0, WORKERS_MAX).forEach(i -> join("a", "full"));
 
-        Reason refusal = Nodes.await(tryJoin(OpenSecurity.access(), "b", "full").started);
+        Reason refusal = Patience.resultOf(tryJoin(OpenSecurity.access(), "b", "full").started);
 
         assertThat(refusal.code()).isEqualTo(Reason.QUOTA_EXCEEDED);
         assertThat(refusal.text()).contains("sluice.subscriptions.max");
@@ -348,9 +349,9 @@ class SharedSubscriptionsIT {
     void aDeletedTopicEndsTheMemberAndTheNextOneCreatesItAgain() {
         TestMember member = join("a", "gone/#").acceptAll();
 
-        Nodes.await(node.controller().deleteTopics(List.of(topic("gone").id()), TIMEOUT_MS));
+        Patience.resultOf(node.controller().deleteTopics(List.of(topic("gone").id()), TIMEOUT_MS));
 
-        assertThat(Nodes.await(member.failed).text()).contains("deleted");
+        assertThat(Patience.resultOf(member.failed).text()).contains("deleted");
         TestMember next = join("a", "gone/#").acceptAll();
         write("gone", "gone/1", List.of("again"), null);
         assertThat(next.awaitMessages(1)).containsExactly("again");
@@ -360,11 +361,11 @@ class SharedSubscriptionsIT {
     void aGroupGetsAllOfATopicThatWasCreatedAgainWithoutMembers() {
         // Given a member that does not poll, and would stay in the group for its other topic
         TestMember stalled = join("a", "again/#");
-        Nodes.await(node.controller().deleteTopics(List.of(topic("again").id()), TIMEOUT_MS));
-        assertThat(Nodes.await(stalled.failed).text()).contains("deleted");
+        Patience.resultOf(node.controller().deleteTopics(List.of(topic("again").id()), TIMEOUT_MS));
+        assertThat(Patience.resultOf(stalled.failed).text()).contains("deleted");
 
         // When
-        Nodes.await(new NodeRoutes(node).create("again"));
+        Patience.resultOf(new NodeRoutes(node).create("again"));
         write("again", "again/routed", List.of("meanwhile"), null);
 
         // Then
@@ -378,11 +379,11 @@ class SharedSubscriptionsIT {
         // Given
         TestMember first = join("late", "again/#");
         set(Controller.ResourceType.GROUP, "mqtt:late/again/#", "share.auto.offset.reset", "latest");
-        Nodes.await(node.controller().deleteTopics(List.of(topic("again").id()), TIMEOUT_MS));
-        Nodes.await(first.failed);
+        Patience.resultOf(node.controller().deleteTopics(List.of(topic("again").id()), TIMEOUT_MS));
+        Patience.resultOf(first.failed);
 
         // When
-        Nodes.await(new NodeRoutes(node).create("again"));
+        Patience.resultOf(new NodeRoutes(node).create("again"));
         write("again", "again/routed", List.of("meanwhile"), null);
 
         // Then
@@ -396,7 +397,7 @@ class SharedSubscriptionsIT {
         join("a", "deleted").close();
         publish("deleted", List.of("earlier"));
 
-        await().until(() -> Nodes.await(node.groupAccess().ask(new DeleteGroup("mqtt:a/deleted"), TIMEOUT_MS))
+        await().until(() -> Patience.resultOf(node.groupAccess().ask(new DeleteGroup("mqtt:a/deleted"), TIMEOUT_MS))
                         .error()
                 == ErrorCode.NONE);
 
@@ -412,13 +413,13 @@ class SharedSubscriptionsIT {
         write("routed", "both/routed", List.of("waiting"), null);
         try (LogLines log = new LogLines(RefusalLog.class.getName())) {
             set(Controller.ResourceType.BROKER, "", NodeRoutes.SETTING, ROUTES.replace("=routed", "=detour"));
-            Nodes.await(stalled.failed);
+            Patience.resultOf(stalled.failed);
             await().untilAsserted(() ->
                     assertThat(log.containing("no longer reads [routed]")).hasSize(1));
         }
         TestMember meanwhile = join("lost", "both/routed").acceptAll();
         var key = new ShareKey("mqtt:lost/both/routed", topic("routed").id(), 0);
-        assertThat(Nodes.await(node.service(QueueService.class).queues().ask(new ShareRequest.Describe(key)))
+        assertThat(Patience.resultOf(node.service(QueueService.class).queues().ask(new ShareRequest.Describe(key)))
                         .lag())
                 .isOne();
 
@@ -426,7 +427,7 @@ class SharedSubscriptionsIT {
         set(Controller.ResourceType.BROKER, "", NodeRoutes.SETTING, ROUTES);
 
         // Then
-        Nodes.await(meanwhile.failed);
+        Patience.resultOf(meanwhile.failed);
         assertThat(join("lost", "both/routed").acceptAll().awaitMessages(1)).containsExactly("waiting");
     }
 
@@ -437,7 +438,7 @@ class SharedSubscriptionsIT {
 
         set(Controller.ResourceType.BROKER, "", NodeRoutes.SETTING, ROUTES + ",moved=elsewhere");
 
-        assertThat(Nodes.await(moved.failed).text()).contains("routes");
+        assertThat(Patience.resultOf(moved.failed).text()).contains("routes");
         publish("staying", List.of("as before"));
         assertThat(staying.awaitMessages(1)).containsExactly("as before");
     }

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.sluice.cluster.security.acl.Access;
 import io.sluice.mqtt.message.Reason;
 import io.sluice.mqtt.message.TopicFilter;
-import io.sluice.testing.node.Nodes;
+import io.sluice.testing.Patience;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -68,7 +68,7 @@ final class TestMember implements AutoCloseable {
     }
 
     private void run(Runnable task) {
-        Nodes.await(CompletableFuture.runAsync(task, thread));
+        Patience.resultOf(CompletableFuture.runAsync(task, thread));
     }
 
     @Override

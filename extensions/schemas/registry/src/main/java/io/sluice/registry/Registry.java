@@ -4,6 +4,7 @@ package io.sluice.registry;
 import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.cluster.service.Restorable;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.ServiceContext;
 import io.sluice.log.tier.ObjectStore;
@@ -31,7 +32,7 @@ public record Registry(
         SchemasBackup backup,
         SchemasRestore fromBackup,
         List<Object> forRecords)
-        implements Service.Instance {
+        implements Service.Instance, Restorable {
     public static final Service SERVICE = new Service() {
         @Override
         public List<InternalTopic> topics() {

@@ -10,7 +10,7 @@ import io.sluice.actors.subscription.StartPosition;
 import io.sluice.actors.subscription.SubscriptionEvent;
 import io.sluice.actors.subscription.SubscriptionRequest;
 import io.sluice.cluster.Node;
-import io.sluice.cluster.security.EngineResources;
+import io.sluice.cluster.metadata.EngineTopics;
 import io.sluice.cluster.service.Service;
 import io.sluice.cluster.service.ServiceContext;
 import java.time.Duration;
@@ -36,7 +36,7 @@ public final class TopicFollower {
 
     /** Whether the engine has ever started in this cluster. */
     public boolean hasTopic() {
-        return node.metadata().topic(topic).filter(EngineResources::owns).isPresent();
+        return node.metadata().topic(topic).filter(EngineTopics::isOwned).isPresent();
     }
 
     /** As soon as the engine has claimed the topic, reads it and repeats {@code check}. A node without HTTP runs no engine, and only reads. */

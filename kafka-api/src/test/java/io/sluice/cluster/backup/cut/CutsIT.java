@@ -19,7 +19,7 @@ import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.batch.BatchBuilder;
 import io.sluice.testing.OwnThread;
-import io.sluice.testing.node.Nodes;
+import io.sluice.testing.Patience;
 import io.sluice.testing.node.Readiness;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -99,7 +99,7 @@ class CutsIT {
         } finally {
             enough.set(true);
         }
-        Nodes.await(writer);
+        Patience.resultOf(writer);
         awaitNoPins();
     }
 
@@ -271,7 +271,7 @@ class CutsIT {
     }
 
     private static void assertWritten(CompletableFuture<AppendResult> append) {
-        assertThat(Nodes.await(append)).isInstanceOf(AppendResult.Appended.class);
+        assertThat(Patience.resultOf(append)).isInstanceOf(AppendResult.Appended.class);
     }
 
     private PartitionHandle leader(int partition) {

@@ -78,7 +78,7 @@ final class LoginSettings {
     private static boolean namesOffsetsTopic(String name, String value) {
         return !name.equals("offsets.storage.topic")
                 && !name.endsWith(".exclude")
-                && ConfigKey.elements(value).contains(EngineResources.CONNECT_OFFSETS.topic());
+                && ConfigKey.elements(value).contains(EngineResources.CONNECT_OFFSETS);
     }
 
     /** The JAAS configuration that {@link #of} has put into these settings. */

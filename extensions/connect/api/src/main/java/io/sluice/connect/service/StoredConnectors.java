@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 
 /** The connectors of the cluster, by name. The node follows Connect's configuration topic for them. Thread-safe. */
 public final class StoredConnectors implements SinkGroups {
-    private static final String TOPIC = EngineResources.CONNECT_CONFIGS.topic();
+    private static final String TOPIC = EngineResources.CONNECT_CONFIGS;
     private static final long CATCH_UP_MS = 5_000;
 
     private record Waiter(long offset, CompletableFuture<Boolean> reached) {}

@@ -89,9 +89,9 @@ final class WorkerSettings {
             client.forEach((key, value) -> all.put(prefix + key, value));
         }
         all.put("group.id", EngineResources.CONNECT.group());
-        all.put("config.storage.topic", EngineResources.CONNECT_CONFIGS.topic());
-        all.put("offset.storage.topic", EngineResources.CONNECT_OFFSETS.topic());
-        all.put("status.storage.topic", EngineResources.CONNECT_STATUS.topic());
+        all.put("config.storage.topic", EngineResources.CONNECT_CONFIGS);
+        all.put("offset.storage.topic", EngineResources.CONNECT_OFFSETS);
+        all.put("status.storage.topic", EngineResources.CONNECT_STATUS);
         all.put("listeners", "http://127.0.0.1:0");
         all.put("admin.listeners", "");
         all.put("rest.advertised.listener", https ? "https" : "http");

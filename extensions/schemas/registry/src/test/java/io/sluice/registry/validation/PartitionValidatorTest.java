@@ -39,7 +39,8 @@ class PartitionValidatorTest {
 
     private static NodeSchemas noSchemas(Path data) {
         NodeOptions options = NodeOptions.of(BrokerSettings.defaults(), data);
-        var context = new ServiceContext(options, null, new Peers(1), null, null, null, null, null, null, null);
+        var context = new ServiceContext(
+                options, null, new Peers(1), null, null, null, null, null, null, null, null, null, null);
         var limits = new RegistryLimits(options.settings(), context.meters());
         return new NodeSchemas(new ImageFollower(null, context, limits), null, limits);
     }

@@ -39,7 +39,7 @@ public final class SqlService implements Service.Instance, QueryCatalog {
                 context);
         this.process = new ProcessClient(node, engine, context);
         this.metrics = new ProcessMetrics(process, context.meters());
-        this.catalog = new TopicFollower(node, context, EngineResources.SQL_CATALOG.topic());
+        this.catalog = new TopicFollower(node, context, EngineResources.SQL_CATALOG);
     }
 
     @Override

@@ -37,7 +37,7 @@ final class Knowledge {
     ObjectNode now() {
         MetadataImage image = node.metadata();
         ObjectNode known = SqlProcess.JSON.createObjectNode().put("metadata", image.offset());
-        image.topic(EngineResources.SQL_CATALOG.topic())
+        image.topic(EngineResources.SQL_CATALOG)
                 .flatMap(this::ends)
                 .ifPresent(ends -> known.put("catalogEnd", ends.get(0)));
         ObjectNode tables = known.putObject("ends");
