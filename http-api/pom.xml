@@ -14,11 +14,12 @@
 
   <properties>
     <sluice.test.fixture>node</sluice.test.fixture>
+    <sluice.test.web>web</sluice.test.web>
     <sluice.test.stores>store</sluice.test.stores>
   </properties>
 
   <dependencies>
-    <dependency><groupId>io.sluice</groupId><artifactId>sluice-cluster</artifactId></dependency>
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-queues</artifactId></dependency>
     <!-- routes are a table of our own, which the OpenAPI file is checked against: of Akka HTTP the core is enough -->
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-http-core_2.13</artifactId></dependency>
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-stream_2.13</artifactId></dependency>

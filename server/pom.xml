@@ -14,6 +14,7 @@
 
   <properties>
     <sluice.test.fixture>node</sluice.test.fixture>
+    <sluice.test.web>web</sluice.test.web>
     <sluice.test.stores>store</sluice.test.stores>
     <sluice.test.brokers>broker</sluice.test.brokers>
   </properties>
@@ -22,6 +23,9 @@
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-kafka-api</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-http-api</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-console</artifactId></dependency>
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-queues-api</artifactId></dependency>
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-scrub</artifactId></dependency>
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-backup</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-connect</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-registry</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-mqtt</artifactId></dependency>

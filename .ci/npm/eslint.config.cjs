@@ -12,9 +12,9 @@ module.exports = [
   { ignores: longLines.map((file) => `**/${file}`), rules: { 'max-len': ['error', 120] } },
   { languageOptions: { globals: globals.node } },
   { files: ['**/*.cjs'], languageOptions: { sourceType: 'commonjs' } },
-  { files: ['*/src/main/**'], languageOptions: { globals: globals.browser } },
+  { files: ['**/src/main/**'], languageOptions: { globals: globals.browser } },
   {
-    files: ['*/src/main/resources/**/console/**'],
+    files: ['**/src/main/resources/**/console/**'],
     rules: {
       'no-restricted-syntax': ['error', {
         selector: ":function[async=true] AssignmentExpression[left.object.name='location'][left.property.name='hash']",

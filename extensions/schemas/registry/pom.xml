@@ -23,6 +23,7 @@
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-schemas</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-kafka-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-client</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-queues-api</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -1,3 +1,3 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** A node as its protocols see it, and how to open one. Each subject has a package below this one. */
+/** Membership, voters, metadata, the controller, sharding, and the calls between nodes. */
 package io.sluice.cluster;

@@ -1,17 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http;
 
-import static com.tngtech.archunit.base.DescribedPredicate.not;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import io.sluice.cluster.config.SavedText;
 
 // THINK HARD ABOUT THE LAYERING OF THE PROJECT BEFORE CHANGING THIS FILE
 /** Which way the packages of this module may look. */
@@ -30,11 +26,8 @@ class HttpArchitectureTest {
             .that()
             .resideInAPackage("io.sluice.http.route..")
             .should()
-            // Rights, quotas and the encodings of text are part of the contract.
-            .dependOnClassesThat(
-                    resideInAnyPackage("io.sluice.http.operate..", "io.sluice.cluster..", "io.sluice.actors..")
-                            .and(resideOutsideOfPackages("io.sluice.cluster.security..", "io.sluice.cluster.quota.."))
-                            .and(not(equivalentTo(SavedText.class))));
+            .dependOnClassesThat(resideInAnyPackage(
+                    "io.sluice.http.operate..", "io.sluice.node..", "io.sluice.cluster..", "io.sluice.actors.."));
 
     @ArchTest
     static final ArchRule NO_OTHER_PROTOCOL = noClasses()

@@ -5,7 +5,7 @@ package io.sluice.log;
 public enum AppendOrigin {
     /** A producer: every check applies, control batches are refused. */
     CLIENT,
-    /** A producer whose batches have passed {@link PartitionLog#validate}, so they are not decompressed again. */
+    /** A producer whose batches have passed {@code PartitionLog.validate}, so they are not decompressed again. */
     VALIDATED_CLIENT,
     /** A coordinator or the controller of this broker: trusted, its batches may be control batches. */
     COORDINATOR,

@@ -2,7 +2,6 @@
 package io.sluice.log;
 
 import io.sluice.log.batch.Batch;
-import io.sluice.log.transaction.AbortedBatches;
 import java.io.IOException;
 
 /** Finds how long records have been in a log. It reads only the headers of batches, and usually only one. */
@@ -39,7 +38,7 @@ public final class BatchTimes {
             return view.estimatedTimeAt(nextOffset);
         }
         long searched = -1;
-        while (!found && searched < nextOffset && nextOffset < end(view, bound)) {
+        while (!found && searched < nextOffset && nextOffset < view.end(bound)) {
             searched = nextOffset;
             LogSlice slice = view.read(nextOffset, Integer.MAX_VALUE, true, bound);
             try {
@@ -67,13 +66,5 @@ public final class BatchTimes {
                 && batch.lastOffset() < view.lastStableOffset()
                 && new AbortedBatches(view.abortedTransactions(batch.baseOffset(), batch.lastOffset() + 1))
                         .contains(batch);
-    }
-
-    private static long end(LogView view, LogView.Bound bound) {
-        return switch (bound) {
-            case HIGH_WATERMARK -> view.highWatermark();
-            case LAST_STABLE_OFFSET -> view.lastStableOffset();
-            case LOG_END -> view.logEndOffset();
-        };
     }
 }

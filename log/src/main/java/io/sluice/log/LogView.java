@@ -166,4 +166,13 @@ public interface LogView {
 
     /** An epoch and the offset just after its last record; (-1, -1) if unknown. */
     record EpochEnd(int leaderEpoch, long endOffset) {}
+
+    /** The first offset that a reader with this bound may not see. */
+    default long end(Bound bound) {
+        return switch (bound) {
+            case LOG_END -> logEndOffset();
+            case HIGH_WATERMARK -> highWatermark();
+            case LAST_STABLE_OFFSET -> lastStableOffset();
+        };
+    }
 }

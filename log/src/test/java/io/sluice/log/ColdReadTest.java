@@ -9,6 +9,8 @@ import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.file.LogFile;
 import io.sluice.log.file.LogFiles;
 import io.sluice.log.file.NioLogFiles;
+import io.sluice.log.partition.PartitionLog;
+import io.sluice.log.segment.LogContext;
 import io.sluice.testing.Seed;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;

@@ -9,6 +9,8 @@ import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.compaction.MemoryFiles;
 import io.sluice.log.file.FaultyLogFiles;
+import io.sluice.log.partition.PartitionLog;
+import io.sluice.log.segment.LogContext;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

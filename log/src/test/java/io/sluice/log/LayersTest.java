@@ -10,7 +10,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
 /**
- * The directions inside the module. The root package holds the vocabulary (views, results, settings) that all may use, and {@code PartitionLog}, which
+ * The directions inside the module. The root package holds the vocabulary (views, results, settings) that all may use. {@code PartitionLog}
  * uses all and is used by none of them.
  */
 @AnalyzeClasses(packages = "io.sluice.log", importOptions = ImportOption.DoNotIncludeTests.class)

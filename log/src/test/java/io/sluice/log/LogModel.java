@@ -9,6 +9,7 @@ import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.batch.Compression;
 import io.sluice.log.batch.Record;
 import io.sluice.log.batch.Records;
+import io.sluice.log.partition.PartitionLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -35,7 +35,7 @@ public record GroupEnvironment(
         this(settings, cluster, shareStates, assignments, regexes, CoordinatorTerm.UNKNOWN);
     }
 
-    GroupEnvironment in(CoordinatorTerm coordinator) {
+    public GroupEnvironment in(CoordinatorTerm coordinator) {
         return new GroupEnvironment(settings, cluster, shareStates, assignments, regexes, coordinator);
     }
 }

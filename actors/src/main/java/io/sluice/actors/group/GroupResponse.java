@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.group;
 
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.coordinator.Response;
 import io.sluice.actors.group.GroupRequest.PartitionKey;
 import io.sluice.actors.group.streams.Endpoint;

@@ -3,7 +3,6 @@ package io.sluice.actors.partition;
 
 import io.sluice.actors.Limits;
 import io.sluice.actors.repair.RepairCapacity;
-import io.sluice.actors.replication.ReplicaLink;
 import io.sluice.actors.replication.ReplicaStateStore;
 import io.sluice.log.tier.Tier;
 import java.time.InstantSource;

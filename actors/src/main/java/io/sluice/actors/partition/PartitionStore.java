@@ -5,11 +5,11 @@ import io.sluice.actors.repair.RepairableLog;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.LogConfig;
-import io.sluice.log.TieredLog;
 import io.sluice.log.backup.PinnedLog;
 import io.sluice.log.batch.EndMarker;
 import io.sluice.log.batch.RecordValidator;
 import io.sluice.log.file.DiskFullException;
+import io.sluice.log.partition.TieredLog;
 import io.sluice.log.tier.Tier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,7 +18,7 @@ import java.util.List;
 
 /**
  * The log as its partition uses it: the port between the actor and the storage engine. Semantics are those of
- * {@link io.sluice.log.PartitionLog}; its one user is the partition's actor.
+ * {@link io.sluice.log.partition.PartitionLog}; its one user is the partition's actor.
  */
 public interface PartitionStore extends RepairableLog {
     /** Opens logs. */

@@ -155,7 +155,7 @@ final class ReadablePartition implements PartitionHandle, Tiering.Leader {
 
     @Override
     public void await(DataWaiter waiter, long offset, LogView.Bound bound) {
-        if (closed || Waiters.boundOf(view, bound) > offset) {
+        if (closed || view.end(bound) > offset) {
             waiter.dataAvailable(partition);
             return;
         }

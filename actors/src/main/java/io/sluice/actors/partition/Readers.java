@@ -45,7 +45,7 @@ final class Readers {
     }
 
     private void onAwait(PartitionCommand.Await await) {
-        if (Waiters.boundOf(view, await.bound()) > await.offset()) {
+        if (view.end(await.bound()) > await.offset()) {
             await.waiter().dataAvailable(handle.partition());
         } else if (waiters.add(await.waiter(), await.offset(), await.bound())) {
             count();

@@ -5,7 +5,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.sluice.actors.tier.TierStep;
 import io.sluice.actors.tier.Tiering;
-import io.sluice.log.TieredLog;
+import io.sluice.log.partition.TieredLog;
 import io.sluice.log.tier.Tier;
 import java.io.IOException;
 import java.time.Duration;

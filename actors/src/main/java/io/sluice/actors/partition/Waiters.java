@@ -72,7 +72,7 @@ final class Waiters {
         }
         for (Map.Entry<LogView.Bound, NavigableSet<Waiting>> entry : byBound.entrySet()) {
             NavigableSet<Waiting> waiting = entry.getValue();
-            long bound = boundOf(view, entry.getKey());
+            long bound = view.end(entry.getKey());
             while (!waiting.isEmpty() && waiting.first().offset() < bound) {
                 DataWaiter waiter = waiting.pollFirst().waiter();
                 byWaiter.remove(waiter);
@@ -87,13 +87,5 @@ final class Waiters {
         byWaiter.clear();
         byBound.values().forEach(NavigableSet::clear);
         all.forEach(waiter -> waiter.dataAvailable(partition));
-    }
-
-    static long boundOf(LogView view, LogView.Bound bound) {
-        return switch (bound) {
-            case HIGH_WATERMARK -> view.highWatermark();
-            case LAST_STABLE_OFFSET -> view.lastStableOffset();
-            case LOG_END -> view.logEndOffset();
-        };
     }
 }

@@ -6,7 +6,7 @@ import io.sluice.log.repair.SegmentCheck;
 import io.sluice.log.repair.SegmentRepair;
 import java.io.IOException;
 
-/** A log as its repair uses it. The methods are those of {@link io.sluice.log.PartitionLog}. */
+/** A log as its repair uses it. The methods are those of {@link io.sluice.log.partition.PartitionLog}. */
 public interface RepairableLog {
     LogView view();
 

@@ -1,15 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.replication;
 
+import io.sluice.actors.partition.ReplicaLink;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 
 /** The half of a {@link ReplicaLink} that carries records: brings the fetches of this node's replicas to those of other nodes. Any thread. */
 public interface ReplicaFetches extends AutoCloseable {
-    /** See {@link ReplicaLink#fetch}. Stays until it is answered, superseded or cancelled: connections come and go meanwhile. */
+    /** See {@code ReplicaLink.fetch}. Stays until it is answered, superseded or cancelled: connections come and go meanwhile. */
     void fetch(int broker, ReplicaKey key, ReplicaMessage.Fetch fetch);
 
-    /** See {@link ReplicaLink#cancel}. */
+    /** See {@code ReplicaLink.cancel}. */
     void cancel(ReplicaKey key);
 
     /** The broker was declared dead or has left. */

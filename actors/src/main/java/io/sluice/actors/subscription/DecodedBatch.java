@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.subscription;
 
-import io.sluice.actors.subscription.index.Selections;
 import io.sluice.log.batch.Record;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
@@ -23,7 +22,7 @@ public final class DecodedBatch {
     static final int MAX_FORMATS = 8;
 
     /** What the JVM takes for a record besides its bytes: the record, two buffers, a slot in the list. */
-    static final int RECORD_OVERHEAD_BYTES = 160;
+    public static final int RECORD_OVERHEAD_BYTES = 160;
 
     /** The same for a header. */
     static final int HEADER_OVERHEAD_BYTES = 128;
@@ -36,7 +35,7 @@ public final class DecodedBatch {
 
     /** Is told that a batch has grown. */
     @FunctionalInterface
-    interface Growth {
+    public interface Growth {
         void grown(DecodedBatch batch, int bytes);
     }
 
@@ -62,7 +61,7 @@ public final class DecodedBatch {
     }
 
     /** A batch from which compaction may have removed records: see {@link #compactedBelow}. */
-    DecodedBatch(long fromOffset, long nextOffset, List<Record> records, int bytes, long compactedBelow) {
+    public DecodedBatch(long fromOffset, long nextOffset, List<Record> records, int bytes, long compactedBelow) {
         if (fromOffset >= nextOffset) {
             throw new IllegalArgumentException("not a valid batch: from offset " + fromOffset + " to " + nextOffset);
         }
@@ -96,7 +95,7 @@ public final class DecodedBatch {
      * @param batches each begins where the one before it ends
      * @param maxBytes of a part that holds several
      */
-    static List<DecodedBatch> gathered(List<DecodedBatch> batches, int maxBytes) {
+    public static List<DecodedBatch> gathered(List<DecodedBatch> batches, int maxBytes) {
         List<DecodedBatch> gathered = new ArrayList<>();
         List<DecodedBatch> together = new ArrayList<>();
         long bytes = 0;
@@ -221,7 +220,7 @@ public final class DecodedBatch {
     }
 
     /** @param listener null when the batch leaves the cache. Nobody counts its parts then, so they go */
-    void onGrowth(Growth listener) {
+    public void onGrowth(Growth listener) {
         growth = listener;
         if (listener == null) {
             encodings.values().removeIf(DecodedParts.class::isInstance);

@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
  * What one {@link RecordDecoder} has made of a batch. A batch may grow without bound, so it is decoded in parts, each
  * by the first reader who needs it. They are kept while the cache counts them; otherwise only the latest is. Thread-safe.
  */
-final class DecodedParts implements DecodedBatch.Encoding {
+public final class DecodedParts implements DecodedBatch.Encoding {
     private record Part(DecodedBatch batch, BooleanSupplier isCurrent) {}
 
     private final DecodedBatch stored;
@@ -28,7 +28,7 @@ final class DecodedParts implements DecodedBatch.Encoding {
         this.topic = topic;
     }
 
-    static DecodedParts of(DecodedBatch stored, RecordDecoder decoder, String topic) {
+    public static DecodedParts of(DecodedBatch stored, RecordDecoder decoder, String topic) {
         return stored.encoded(decoder, DecodedParts.class, batch -> new DecodedParts(batch, decoder, topic));
     }
 
@@ -39,7 +39,7 @@ final class DecodedParts implements DecodedBatch.Encoding {
     }
 
     /** The part that covers an offset of the batch. */
-    CompletableFuture<DecodedBatch> at(long offset, Executor executor) {
+    public CompletableFuture<DecodedBatch> at(long offset, Executor executor) {
         int index = stored.indexOf(offset);
         if (index == stored.records().size()) {
             return CompletableFuture.completedFuture(new DecodedBatch(

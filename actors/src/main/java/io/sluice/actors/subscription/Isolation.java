@@ -21,8 +21,4 @@ public enum Isolation {
     public LogView.Bound bound() {
         return bound;
     }
-
-    long endOf(LogView view) {
-        return this == READ_COMMITTED ? view.lastStableOffset() : view.highWatermark();
-    }
 }

@@ -20,13 +20,13 @@ public sealed interface PartitionRead {
         }
 
         /** Some that were found, where {@code end} is as far as may be read. */
-        static Batches upTo(long end, List<DecodedBatch> found) {
+        public static Batches upTo(long end, List<DecodedBatch> found) {
             return new Batches(
                     found, !found.isEmpty() && found.get(found.size() - 1).nextOffset() >= end);
         }
 
         /** Compaction has removed all that was between the two. */
-        static Batches allRemoved(long offset, long end) {
+        public static Batches allRemoved(long offset, long end) {
             return new Batches(List.of(new DecodedBatch(offset, end, List.of(), 0, end)), true);
         }
     }

@@ -2,7 +2,6 @@
 package io.sluice.actors.subscription;
 
 import io.sluice.actors.partition.PartitionHandle;
-import io.sluice.actors.subscription.index.ReaderSource;
 import io.sluice.log.LogView;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -45,7 +44,7 @@ public final class RangeReader {
     private final RecentReads recent;
     private final RecentReads.Slot latest;
 
-    RangeReader(Replicas replicas, SubscribedPartition partition, Executor executor, RecentReads recent) {
+    public RangeReader(Replicas replicas, SubscribedPartition partition, Executor executor, RecentReads recent) {
         this.replicas = replicas;
         this.partition = partition;
         this.executor = executor;

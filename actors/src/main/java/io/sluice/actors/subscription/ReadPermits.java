@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
  * Bounds the reads of backlogs that have begun, and that their subscriptions have not taken yet. Nobody knows their size
  * before, and a busy node would pile them up in its mailboxes. Thread-safe.
  */
-final class ReadPermits {
+public final class ReadPermits {
     private static final int MAX_READS = 32;
     private static final int MIN_READS = 4;
 
@@ -19,8 +19,8 @@ final class ReadPermits {
     private static final int BYTES_PER_READ = 3 << 20;
 
     /** The place of one read. */
-    static final class Permit {
-        final CompletableFuture<Void> granted = new CompletableFuture<>();
+    public static final class Permit {
+        public final CompletableFuture<Void> granted = new CompletableFuture<>();
     }
 
     private final Set<Permit> waiting = new LinkedHashSet<>();
@@ -36,7 +36,7 @@ final class ReadPermits {
     }
 
     /** The longest waiter is granted first. Pass the result to {@link #release} once. */
-    synchronized Permit acquire() {
+    public synchronized Permit acquire() {
         Permit permit = new Permit();
         if (running < limit()) {
             running++;
@@ -47,7 +47,7 @@ final class ReadPermits {
         return permit;
     }
 
-    void release(Permit permit) {
+    public void release(Permit permit) {
         next(permit).ifPresent(next -> next.granted.complete(null));
     }
 

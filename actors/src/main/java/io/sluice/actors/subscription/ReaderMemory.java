@@ -17,12 +17,12 @@ public final class ReaderMemory {
     public static final int SMALL_BYTES = 4 << 10;
 
     /** A reader must have stalled for so long before it is ended for the sake of others. */
-    static final Duration EVICTION = Duration.ofSeconds(10);
+    public static final Duration EVICTION = Duration.ofSeconds(10);
 
     /** The state of a reader with its connection and its small pieces, as {@code bench/ways-out.sh --what stalled} measures it. */
     public static final int READER_BYTES = 23 << 10;
 
-    static final int PARTITION_BYTES = 1024;
+    public static final int PARTITION_BYTES = 1024;
 
     /** Readers with more partitions than this leave room for those with few. */
     private static final int FEW_PARTITIONS = 16;
@@ -49,10 +49,10 @@ public final class ReaderMemory {
         }
     }
 
-    final ReadPermits reads = new ReadPermits(() -> limit(Share.WAITING));
+    public final ReadPermits reads = new ReadPermits(() -> limit(Share.WAITING));
 
     /** Counts the subscriptions that have found no room, so that stalled ones notice them. */
-    final LongAdder starved = new LongAdder();
+    public final LongAdder starved = new LongAdder();
 
     private final long bytes;
     private final SubscriptionMeters meters;
@@ -105,7 +105,7 @@ public final class ReaderMemory {
     }
 
     /** How much the batches that wait for other subscribers restrict one with so many bytes of its own. */
-    Pressure pressure(long ownBytes) {
+    public Pressure pressure(long ownBytes) {
         long thirds = 3 * (meters.waiting.bytes() - ownBytes) / limit(Share.WAITING);
         if (thirds < 2) {
             return thirds < 1 ? Pressure.NONE : Pressure.CROWDED;
@@ -114,7 +114,7 @@ public final class ReaderMemory {
     }
 
     /** Each level includes those before it. */
-    enum Pressure {
+    public enum Pressure {
         NONE,
         /** Nothing is read ahead, only the head of a large batch is kept, and a short stall gives the buffer back. */
         CROWDED,
@@ -125,7 +125,7 @@ public final class ReaderMemory {
     }
 
     /** @param quarters how much of the share may be handed over with these bytes; the last quarter is for encodings */
-    boolean mayHandOver(long more, int quarters) {
+    public boolean mayHandOver(long more, int quarters) {
         return meters.handedOver.get() + more <= limit(Share.HANDED_OVER) / 4 * quarters;
     }
 }

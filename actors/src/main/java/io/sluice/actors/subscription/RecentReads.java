@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  * The latest read of each reader that takes a batch a few records at a time, so that it need not read the batch for each
  * of them. The reads that were used least recently go when all of them take more than a limit. Thread-safe.
  */
-final class RecentReads {
+public final class RecentReads {
     /** The {@link DecodedParts} of a read are not counted, so the JVM may take it back. */
     private record Read(Object log, long fromOffset, long bytes, SoftReference<PartitionRead.Batches> batches) {}
 
@@ -25,7 +25,7 @@ final class RecentReads {
     private final Map<Object, NavigableMap<Long, Read>> logs = new HashMap<>();
     private final SequencedSet<Read> byUse = new LinkedHashSet<>();
 
-    RecentReads(LongSupplier maxBytes, AtomicLong bytes) {
+    public RecentReads(LongSupplier maxBytes, AtomicLong bytes) {
         this.maxBytes = maxBytes;
         this.bytes = bytes;
     }
@@ -35,7 +35,7 @@ final class RecentReads {
      *
      * @param log is equal for the readers that may use each other's reads
      */
-    synchronized Optional<PartitionRead.Batches> find(Object log, long offset) {
+    public synchronized Optional<PartitionRead.Batches> find(Object log, long offset) {
         return Optional.ofNullable(logs.get(log))
                 .map(reads -> reads.floorEntry(offset))
                 .map(Map.Entry::getValue)
@@ -74,10 +74,10 @@ final class RecentReads {
     }
 
     /** The place for the latest read of one reader. */
-    final class Slot {
+    public final class Slot {
         private Read latest;
 
-        void keep(Object log, PartitionRead.Batches read) {
+        public void keep(Object log, PartitionRead.Batches read) {
             if (read.batches().isEmpty()) {
                 return;
             }
@@ -90,7 +90,7 @@ final class RecentReads {
             }
         }
 
-        void clear() {
+        public void clear() {
             synchronized (RecentReads.this) {
                 remove(latest);
             }

@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.UUID;
 
 /** A partition of a subscription, of one incarnation of its topic. */
-record SubscribedPartition(UUID topicId, PartitionName name) {
+public record SubscribedPartition(UUID topicId, PartitionName name) {
     /** The ids of their topics, as {@link Positions} have them. */
-    static Map<String, String> topicIds(List<SubscribedPartition> partitions) {
+    public static Map<String, String> topicIds(List<SubscribedPartition> partitions) {
         Map<String, String> ids = new HashMap<>();
         partitions.forEach(
                 partition -> ids.computeIfAbsent(partition.name().topic(), name -> TopicIds.text(partition.topicId())));
@@ -22,12 +22,12 @@ record SubscribedPartition(UUID topicId, PartitionName name) {
     }
 
     /** Its place among positions; empty if they have none, or are of a topic of the same name that is gone. */
-    OptionalLong placeIn(Positions positions) {
+    public OptionalLong placeIn(Positions positions) {
         return isOfAnotherTopic(positions) ? OptionalLong.empty() : positions.offset(name.topic(), name.partition());
     }
 
     /** Whether its topic was made again since somebody was at these positions. */
-    boolean isOfAnotherTopic(Positions positions) {
+    public boolean isOfAnotherTopic(Positions positions) {
         String id = positions.topicIds().get(name.topic());
         return id != null && !id.equals(TopicIds.text(topicId));
     }
@@ -37,7 +37,7 @@ record SubscribedPartition(UUID topicId, PartitionName name) {
      *
      * @throws SubscriptionException if it asks for nothing, for something twice or for what is not there
      */
-    static List<SubscribedPartition> of(SubscriptionRequest request, PartitionDirectory directory) {
+    public static List<SubscribedPartition> of(SubscriptionRequest request, PartitionDirectory directory) {
         List<SubscribedPartition> partitions = new ArrayList<>();
         Set<String> names = new HashSet<>();
         for (TopicSelection selection : request.topics()) {
@@ -74,7 +74,7 @@ record SubscribedPartition(UUID topicId, PartitionName name) {
     }
 
     /** The topics whose new partitions a request follows. */
-    static List<String> wholeTopics(SubscriptionRequest request) {
+    public static List<String> wholeTopics(SubscriptionRequest request) {
         return request.topics().stream()
                 .filter(selection -> selection.partitions().isEmpty())
                 .map(TopicSelection::topic)

@@ -83,7 +83,7 @@ public final class SubscriptionException extends RuntimeException {
         this.damage = null;
     }
 
-    SubscriptionException(TopicPartition partition, DamagedOffsets damage) {
+    public SubscriptionException(TopicPartition partition, DamagedOffsets damage) {
         super(damage.describe(partition));
         this.code = damage.lost() ? Code.CORRUPT_BATCH : Code.READ_FAILED;
         this.leader = NO_BROKER;
@@ -107,13 +107,13 @@ public final class SubscriptionException extends RuntimeException {
     }
 
     /** Whether it is about damage that a repair or another replica may get past. */
-    static boolean awaitsRepair(Throwable failure) {
+    public static boolean awaitsRepair(Throwable failure) {
         return unwrapped(failure) instanceof SubscriptionException known
                 && known.damage != null
                 && !known.damage.lost();
     }
 
-    static Throwable unwrapped(Throwable failure) {
+    public static Throwable unwrapped(Throwable failure) {
         return failure instanceof CompletionException ? failure.getCause() : failure;
     }
 
@@ -126,7 +126,7 @@ public final class SubscriptionException extends RuntimeException {
         return leader;
     }
 
-    static SubscriptionException unavailable(PartitionName partition) {
+    public static SubscriptionException unavailable(PartitionName partition) {
         long seconds = SubscriptionSettings.LOOKUP_INTERVAL
                 .multipliedBy(SubscriptionSettings.MAX_LOOKUPS)
                 .toSeconds();
@@ -135,7 +135,7 @@ public final class SubscriptionException extends RuntimeException {
                 "no leader or replica of " + partition + " was available for " + seconds + " s");
     }
 
-    static SubscriptionException beyondEnd(PartitionName partition, long offset, long end) {
+    public static SubscriptionException beyondEnd(PartitionName partition, long offset, long end) {
         return new SubscriptionException(
                 Code.OFFSET_OUT_OF_RANGE,
                 "offset " + offset + " of " + partition + " is beyond the end of the log, " + end);

@@ -3,7 +3,7 @@ package io.sluice.actors.tier;
 
 import io.sluice.log.LogView;
 import io.sluice.log.TierMark;
-import io.sluice.log.TieredLog;
+import io.sluice.log.partition.TieredLog;
 import io.sluice.log.tier.Manifest;
 import io.sluice.log.tier.ObjectName;
 import io.sluice.log.tier.PartitionObjects;

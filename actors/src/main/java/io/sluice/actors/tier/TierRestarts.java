@@ -5,7 +5,7 @@ import io.sluice.actors.replication.ReplicaCore;
 import io.sluice.actors.replication.ReplicaEffect;
 import io.sluice.log.LogView;
 import io.sluice.log.TierMark;
-import io.sluice.log.TieredLog;
+import io.sluice.log.partition.TieredLog;
 import io.sluice.log.tier.Manifest;
 import io.sluice.log.tier.PartitionObjects;
 import io.sluice.log.tier.Trailer;

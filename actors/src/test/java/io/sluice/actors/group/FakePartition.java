@@ -26,7 +26,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A partition in memory whose commits and failures a test decides on. Thread-safe. */
-final class FakePartition implements PartitionHandle {
+public final class FakePartition implements PartitionHandle {
     private final TopicPartition partition;
     private final List<ByteBuffer> batches = new ArrayList<>();
     private final Queue<Runnable> held = new ArrayDeque<>();
@@ -41,7 +41,7 @@ final class FakePartition implements PartitionHandle {
     private volatile boolean cutOff;
     private volatile boolean closed;
 
-    FakePartition(int partition) {
+    public FakePartition(int partition) {
         this.partition = new TopicPartition(new UUID(1, 1), GroupCoordinators.TOPIC, partition);
     }
 
@@ -56,11 +56,11 @@ final class FakePartition implements PartitionHandle {
     }
 
     /** Appends wait for {@link #release}. */
-    synchronized void hold() {
+    public synchronized void hold() {
         hold = true;
     }
 
-    void release() {
+    public void release() {
         List<Runnable> replies;
         synchronized (this) {
             hold = false;
@@ -71,7 +71,7 @@ final class FakePartition implements PartitionHandle {
     }
 
     /** The leadership is neither confirmed nor denied from now on. */
-    void cutOff() {
+    public void cutOff() {
         cutOff = true;
     }
 
@@ -84,7 +84,7 @@ final class FakePartition implements PartitionHandle {
     }
 
     /** The next append goes wrong. */
-    synchronized void rejectNext(ErrorCode error) {
+    public synchronized void rejectNext(ErrorCode error) {
         rejections.add(error);
     }
 

@@ -17,6 +17,7 @@ import io.sluice.actors.group.GroupRequest.Protocol;
 import io.sluice.actors.group.GroupRequest.Sync;
 import io.sluice.actors.group.GroupResponse.Joined;
 import io.sluice.actors.group.GroupResponse.Listed;
+import io.sluice.actors.group.coordinator.GroupCoordinatorService;
 import io.sluice.actors.partition.Enroller;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.batch.BatchBuilder;

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import akka.actor.typed.ActorRef;
 import io.sluice.actors.replication.ReplicaKey;
-import io.sluice.actors.replication.ReplicaLink;
 import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.actors.replication.ReplicaMessage.Fetch;
 import io.sluice.log.AppendOrigin;

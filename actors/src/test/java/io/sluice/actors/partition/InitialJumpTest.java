@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.LogConfig;
-import io.sluice.log.LogContext;
 import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.file.NioLogFiles;
+import io.sluice.log.segment.LogContext;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;

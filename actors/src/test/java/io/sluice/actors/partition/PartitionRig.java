@@ -8,7 +8,6 @@ import akka.actor.typed.MailboxSelector;
 import io.sluice.actors.Limits;
 import io.sluice.actors.replication.ReplicaEffect;
 import io.sluice.actors.replication.ReplicaKey;
-import io.sluice.actors.replication.ReplicaLink;
 import io.sluice.actors.replication.ReplicaOrigin;
 import io.sluice.actors.replication.ReplicaSet;
 import io.sluice.actors.replication.ReplicaState;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
 import io.sluice.actors.replication.ReplicaKey;
-import io.sluice.actors.replication.ReplicaLink;
 import io.sluice.actors.replication.ReplicaMessage;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;

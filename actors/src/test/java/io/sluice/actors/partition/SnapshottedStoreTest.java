@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.LogConfig;
-import io.sluice.log.LogContext;
-import io.sluice.log.LogLimits;
 import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.file.NioLogFiles;
+import io.sluice.log.segment.LogContext;
+import io.sluice.log.segment.LogLimits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;

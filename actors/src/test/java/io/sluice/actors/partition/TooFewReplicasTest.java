@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import akka.actor.typed.ActorRef;
 import io.sluice.actors.Limits;
 import io.sluice.actors.replication.ReplicaKey;
-import io.sluice.actors.replication.ReplicaLink;
 import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.actors.replication.ReplicaSet;
 import io.sluice.actors.replication.ReplicaState;

@@ -8,6 +8,7 @@ import io.sluice.actors.group.GroupAccess;
 import io.sluice.actors.group.GroupRequest;
 import io.sluice.actors.group.GroupResponse;
 import io.sluice.actors.replication.RemoteLogs;
+import io.sluice.actors.subscription.engine.SubscriptionEngine;
 import io.sluice.log.ErrorCode;
 import java.util.List;
 import java.util.Map;

@@ -14,22 +14,23 @@ import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.partition.PartitionMeters;
 import io.sluice.actors.partition.PartitionObserver;
 import io.sluice.actors.partition.PartitionSpec;
+import io.sluice.actors.partition.ReplicaLink;
 import io.sluice.actors.partition.TopicPartition;
 import io.sluice.actors.replication.RemoteLogs;
 import io.sluice.actors.replication.ReplicaEffect;
 import io.sluice.actors.replication.ReplicaKey;
-import io.sluice.actors.replication.ReplicaLink;
 import io.sluice.actors.replication.ReplicaOrigin;
 import io.sluice.actors.replication.ReplicaSet;
 import io.sluice.actors.replication.ReplicaState;
 import io.sluice.actors.replication.ReplicaStateStore;
+import io.sluice.actors.subscription.engine.SubscriptionEngine;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.LogConfig;
-import io.sluice.log.LogContext;
-import io.sluice.log.LogLimits;
 import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.file.NioLogFiles;
+import io.sluice.log.segment.LogContext;
+import io.sluice.log.segment.LogLimits;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,19 +52,19 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 
 /** One topic whose partitions are real ones, led by this broker, on disk; and an engine over them. */
-final class LogRig implements PartitionObserver, PartitionDirectory, AutoCloseable {
-    static final String TOPIC = "orders";
+public final class LogRig implements PartitionObserver, PartitionDirectory, AutoCloseable {
+    public static final String TOPIC = "orders";
     static final UUID TOPIC_ID = new UUID(7, 7);
     static final int SELF = 1;
-    static final StartPosition EARLIEST = StartPosition.earliest();
+    public static final StartPosition EARLIEST = StartPosition.earliest();
 
     final ActorTestKit kit = ActorTestKit.create();
-    final SubscriptionMeters meters = new SubscriptionMeters();
+    public final SubscriptionMeters meters = new SubscriptionMeters();
     final PartitionMeters partitionMeters = new PartitionMeters();
     final ExecutorService background = Executors.newFixedThreadPool(2);
-    final ExecutorService reads = Executors.newFixedThreadPool(2);
+    public final ExecutorService reads = Executors.newFixedThreadPool(2);
     final SubscriptionEngine engine;
-    volatile Executor coldReads = reads;
+    public volatile Executor coldReads = reads;
     volatile boolean deleted;
 
     /** Who leads partitions that are not here. */
@@ -104,23 +105,23 @@ final class LogRig implements PartitionObserver, PartitionDirectory, AutoCloseab
         listeners.forEach(Runnable::run);
     }
 
-    static SubscriptionSettings settings(int bufferBytes, int maxSubscriptions, Duration slowAfter) {
+    public static SubscriptionSettings settings(int bufferBytes, int maxSubscriptions, Duration slowAfter) {
         return new SubscriptionSettings(
                 bufferBytes, 1 << 20, 512L << 20, maxSubscriptions, slowAfter, Duration.ofMillis(20), 1 << 20);
     }
 
     /** The whole topic. */
-    static SubscriptionRequest all(StartPosition from) {
+    public static SubscriptionRequest all(StartPosition from) {
         return SubscriptionRequest.of(from, TOPIC);
     }
 
-    static SubscriptionRequest with(SlowReaderPolicy policy, RecordFilter filter, StartPosition from) {
+    public static SubscriptionRequest with(SlowReaderPolicy policy, RecordFilter filter, StartPosition from) {
         return new SubscriptionRequest(
                 List.of(TopicSelection.all(TOPIC)), from, Isolation.READ_COMMITTED, filter, policy, 0);
     }
 
     /** One partition, from its start. */
-    static SubscriptionRequest only(int partition) {
+    public static SubscriptionRequest only(int partition) {
         return new SubscriptionRequest(
                 List.of(new TopicSelection(TOPIC, Set.of(partition))),
                 EARLIEST,
@@ -131,7 +132,7 @@ final class LogRig implements PartitionObserver, PartitionDirectory, AutoCloseab
     }
 
     /** An offset for each partition, from the first on. */
-    static Positions positions(long... offsets) {
+    public static Positions positions(long... offsets) {
         Positions positions = Positions.EMPTY;
         for (int i = 0; i < offsets.length; i++) {
             positions = positions.with(TOPIC, i, offsets[i]);
@@ -140,16 +141,16 @@ final class LogRig implements PartitionObserver, PartitionDirectory, AutoCloseab
     }
 
     /** {@code v0}, {@code v1} ... */
-    static List<String> upTo(int count) {
+    public static List<String> upTo(int count) {
         return IntStream.range(0, count).mapToObj(i -> "v" + i).toList();
     }
 
-    static byte[] bytes(String text) {
+    public static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
     /** Opens a partition and waits until it leads. */
-    void lead(int partition) {
+    public void lead(int partition) {
         stopped.put(partition, new CountDownLatch(1));
         PartitionContext node = new PartitionContext(
                 SELF,
@@ -178,19 +179,19 @@ final class LogRig implements PartitionObserver, PartitionDirectory, AutoCloseab
     }
 
     /** Closes a partition cleanly and waits for it. */
-    void stop(int partition) throws InterruptedException {
+    public void stop(int partition) throws InterruptedException {
         actors.get(partition).tell(PartitionCommand.Stop.INSTANCE);
         if (!stopped.get(partition).await(90, TimeUnit.SECONDS)) {
             throw new AssertionError("partition " + partition + " did not stop within 10 s");
         }
     }
 
-    PartitionHandle handle(int partition) {
+    public PartitionHandle handle(int partition) {
         return handles.get(partition);
     }
 
     /** One batch of records of now, for retention to leave them alone, without keys. Returns its first offset. */
-    long append(int partition, String... values) {
+    public long append(int partition, String... values) {
         BatchBuilder batch = BatchBuilder.create();
         long nowMs = InstantSource.system().millis();
         for (String value : values) {
@@ -199,7 +200,7 @@ final class LogRig implements PartitionObserver, PartitionDirectory, AutoCloseab
         return append(partition, batch);
     }
 
-    long append(int partition, BatchBuilder batch) {
+    public long append(int partition, BatchBuilder batch) {
         CompletableFuture<AppendResult> result = new CompletableFuture<>();
         handles.get(partition).append(batch.build(), AppendOrigin.CLIENT, (short) -1, 10_000, result::complete);
         if (result.orTimeout(90, TimeUnit.SECONDS).join() instanceof AppendResult.Appended appended) {
@@ -209,7 +210,7 @@ final class LogRig implements PartitionObserver, PartitionDirectory, AutoCloseab
     }
 
     /** Past the checks of what clients may append. */
-    static void appendAsCoordinator(PartitionHandle handle, BatchBuilder batch) {
+    public static void appendAsCoordinator(PartitionHandle handle, BatchBuilder batch) {
         CompletableFuture<AppendResult> result = new CompletableFuture<>();
         handle.append(batch.build(), AppendOrigin.COORDINATOR, (short) -1, 10_000, result::complete);
         if (!(result.orTimeout(90, TimeUnit.SECONDS).join() instanceof AppendResult.Appended)) {
@@ -217,7 +218,7 @@ final class LogRig implements PartitionObserver, PartitionDirectory, AutoCloseab
         }
     }
 
-    void deleteRecords(int partition, long before) {
+    public void deleteRecords(int partition, long before) {
         CompletableFuture<Long> result = new CompletableFuture<>();
         handles.get(partition).deleteRecords(before, (error, start) -> result.complete(start));
         if (result.orTimeout(90, TimeUnit.SECONDS).join() != before) {
@@ -230,11 +231,11 @@ final class LogRig implements PartitionObserver, PartitionDirectory, AutoCloseab
         actors.get(partition).tell(PartitionCommand.Compact.INSTANCE);
     }
 
-    Path folder(int partition) {
+    public Path folder(int partition) {
         return folder.resolve(String.valueOf(partition));
     }
 
-    Subscriber subscribe(SubscriptionRequest request) {
+    public Subscriber subscribe(SubscriptionRequest request) {
         return new Subscriber(engine.subscribe(request), kit.system());
     }
 

@@ -11,15 +11,15 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Opens the one {@link LogRig} of a test, and closes it behind the test. */
-final class LogRigs implements AfterEachCallback {
+public final class LogRigs implements AfterEachCallback {
     private Path folder;
     private LogRig rig;
 
-    LogRig open(int partitions) throws IOException {
+    public LogRig open(int partitions) throws IOException {
         return open(partitions, SubscriptionSettings.DEFAULTS, Limits.DEFAULTS);
     }
 
-    LogRig open(int partitions, SubscriptionSettings settings, Limits limits) throws IOException {
+    public LogRig open(int partitions, SubscriptionSettings settings, Limits limits) throws IOException {
         return open(partitions, settings, limits, LogConfig.DEFAULTS);
     }
 

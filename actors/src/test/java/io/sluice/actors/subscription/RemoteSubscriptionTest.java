@@ -18,6 +18,7 @@ import io.sluice.actors.replication.RemoteLogs.Read;
 import io.sluice.actors.subscription.SubscriptionEvent.Gap;
 import io.sluice.actors.subscription.SubscriptionEvent.GapReason;
 import io.sluice.actors.subscription.SubscriptionException.Code;
+import io.sluice.actors.subscription.engine.SubscriptionEngine;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;

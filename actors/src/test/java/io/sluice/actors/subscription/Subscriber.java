@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** A subscriber that takes one event after the other; one more than it took may wait in the stream. */
-final class Subscriber {
-    final SubscriptionControl control;
+public final class Subscriber {
+    public final SubscriptionControl control;
     private final SinkQueueWithCancel<SubscriptionEvent> queue;
     private CompletableFuture<Optional<SubscriptionEvent>> pending;
 
@@ -33,7 +33,7 @@ final class Subscriber {
     }
 
     /** Where it began, once it has. */
-    Positions started() throws Exception {
+    public Positions started() throws Exception {
         return control.started().toCompletableFuture().get(90, TimeUnit.SECONDS);
     }
 
@@ -51,14 +51,14 @@ final class Subscriber {
     }
 
     /** The next event; fails after 10 s. */
-    SubscriptionEvent next() throws Exception {
+    public SubscriptionEvent next() throws Exception {
         Optional<SubscriptionEvent> next = pending().get(90, TimeUnit.SECONDS);
         pending = null;
         return next.orElseThrow(() -> new AssertionError("the stream has completed"));
     }
 
     /** Nothing comes for a moment. */
-    boolean isQuiet(long ms) throws Exception {
+    public boolean isQuiet(long ms) throws Exception {
         try {
             pending().get(ms, TimeUnit.MILLISECONDS);
             return false;
@@ -68,7 +68,7 @@ final class Subscriber {
     }
 
     /** Whether the stream completes without another event. */
-    boolean completes() throws Exception {
+    public boolean completes() throws Exception {
         return pending().get(90, TimeUnit.SECONDS).isEmpty();
     }
 
@@ -80,7 +80,7 @@ final class Subscriber {
     }
 
     /** Values of so many records. */
-    List<String> values(int count) throws Exception {
+    public List<String> values(int count) throws Exception {
         List<String> values = new ArrayList<>();
         while (values.size() < count) {
             SubscriptionEvent event = next();
@@ -91,12 +91,12 @@ final class Subscriber {
         return values;
     }
 
-    static String value(Record record) {
+    public static String value(Record record) {
         return StandardCharsets.UTF_8.decode(record.value().duplicate()).toString();
     }
 
     /** What the stream fails with, whatever comes before. */
-    SubscriptionException failure() throws Exception {
+    public SubscriptionException failure() throws Exception {
         try {
             while (true) {
                 next();
@@ -109,7 +109,7 @@ final class Subscriber {
         }
     }
 
-    void cancel() {
+    public void cancel() {
         queue.cancel();
     }
 }

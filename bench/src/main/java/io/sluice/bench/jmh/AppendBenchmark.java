@@ -3,8 +3,8 @@ package io.sluice.bench.jmh;
 
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.LogConfig;
-import io.sluice.log.PartitionLog;
 import io.sluice.log.batch.Compression;
+import io.sluice.log.partition.PartitionLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Random;

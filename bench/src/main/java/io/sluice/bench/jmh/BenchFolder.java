@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.bench.jmh;
 
-import io.sluice.log.LogContext;
 import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.batch.Compression;
 import io.sluice.log.file.NioLogFiles;
+import io.sluice.log.segment.LogContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -3,10 +3,10 @@ package io.sluice.bench.jmh;
 
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.LogConfig;
-import io.sluice.log.PartitionLog;
 import io.sluice.log.TierConfig;
 import io.sluice.log.batch.Compression;
 import io.sluice.log.compaction.CompactionJob;
+import io.sluice.log.partition.PartitionLog;
 import java.io.IOException;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;

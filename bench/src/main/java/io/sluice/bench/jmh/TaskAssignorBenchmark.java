@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.bench.jmh;
 
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.group.ClusterView.Topic;
-import io.sluice.actors.group.PartitionSet;
-import io.sluice.actors.group.streams.TaskAssignor;
-import io.sluice.actors.group.streams.TaskAssignor.Member;
+import io.sluice.actors.group.assignor.TaskAssignor;
+import io.sluice.actors.group.assignor.TaskAssignor.Member;
 import io.sluice.actors.group.streams.TaskTopics;
 import java.util.ArrayList;
 import java.util.List;

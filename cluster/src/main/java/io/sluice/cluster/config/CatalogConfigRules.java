@@ -9,6 +9,8 @@ import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogConfig;
+import io.sluice.settings.BrokerSettings;
+import io.sluice.settings.ConfigCatalog;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -4,6 +4,7 @@ package io.sluice.cluster.config;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.TopicNames;
+import io.sluice.settings.BrokerSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.UUID;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.config;
 
+import io.sluice.settings.ConfigCatalog;
 import java.util.Map;
 
 /** The effective value of every group setting for one group; see {@link GroupConfigs}. */

@@ -2,6 +2,9 @@
 package io.sluice.cluster.config;
 
 import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.settings.BrokerSettings;
+import io.sluice.settings.ConfigCatalog;
+import io.sluice.settings.ConfigKey;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

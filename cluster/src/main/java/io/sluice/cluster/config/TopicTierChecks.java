@@ -2,6 +2,13 @@
 package io.sluice.cluster.config;
 
 import io.sluice.cluster.metadata.TierImage;
+import io.sluice.settings.BrokerSettings;
+import io.sluice.settings.ConfigCatalog;
+import io.sluice.settings.ConfigKey;
+import io.sluice.settings.ConfigLayer;
+import io.sluice.settings.ConfigSource;
+import io.sluice.settings.ResolvedConfig;
+import io.sluice.settings.TierChecks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,3 +1,3 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Configuration: every key that is known, with type, default, bounds and meaning. */
+/** The settings that the metadata stores for brokers, topics and groups: their checks, and the values in force. */
 package io.sluice.cluster.config;

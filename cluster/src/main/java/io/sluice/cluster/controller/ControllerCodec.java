@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.controller;
 
-import io.sluice.cluster.metadata.ByteReader;
-import io.sluice.cluster.metadata.ByteWriter;
 import io.sluice.cluster.metadata.ClusterFeature;
 import io.sluice.cluster.metadata.Controller.AclsDeleted;
 import io.sluice.cluster.metadata.Controller.ConfigChange;
@@ -17,10 +15,12 @@ import io.sluice.cluster.metadata.Controller.ReassignmentChange;
 import io.sluice.cluster.metadata.Controller.ResourceType;
 import io.sluice.cluster.metadata.Controller.TopicResult;
 import io.sluice.cluster.metadata.MetadataCodec;
-import io.sluice.cluster.metadata.MetadataFormatException;
 import io.sluice.cluster.metadata.MetadataLevels;
-import io.sluice.cluster.security.acl.AclFilter;
 import io.sluice.log.ErrorCode;
+import io.sluice.log.format.ByteReader;
+import io.sluice.log.format.ByteWriter;
+import io.sluice.log.format.MetadataFormatException;
+import io.sluice.security.acl.AclFilter;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.controller;
 
-import io.sluice.cluster.backup.Restores;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.ConfigRules;
 import io.sluice.cluster.metadata.MetadataEntries;
@@ -9,9 +8,10 @@ import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.cluster.metadata.MetadataRecord;
 import io.sluice.cluster.metadata.PossibleLoss;
 import io.sluice.cluster.metadata.Racks;
+import io.sluice.cluster.metadata.Restores;
 import io.sluice.cluster.placement.BrokerLists;
-import io.sluice.cluster.security.Users;
 import io.sluice.log.ErrorCode;
+import io.sluice.security.user.Users;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -2,11 +2,11 @@
 package io.sluice.cluster.controller;
 
 import io.sluice.cluster.metadata.MetadataRecord;
-import io.sluice.cluster.security.Principal;
-import io.sluice.cluster.security.acl.Acl;
-import io.sluice.cluster.security.acl.AclIndex;
-import io.sluice.cluster.security.acl.Permission;
-import io.sluice.cluster.security.acl.ResourcePattern;
+import io.sluice.security.acl.Acl;
+import io.sluice.security.acl.AclIndex;
+import io.sluice.security.acl.Permission;
+import io.sluice.security.acl.ResourcePattern;
+import io.sluice.settings.value.Principal;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

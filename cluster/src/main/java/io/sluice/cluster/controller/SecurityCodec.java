@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.controller;
 
-import io.sluice.cluster.metadata.ByteReader;
-import io.sluice.cluster.metadata.ByteWriter;
 import io.sluice.cluster.metadata.Controller.AclsDeleted;
 import io.sluice.cluster.metadata.Controller.UserChange;
 import io.sluice.cluster.metadata.MetadataCodec;
-import io.sluice.cluster.security.Identity;
-import io.sluice.cluster.security.ScramCredential;
-import io.sluice.cluster.security.SubjectId;
-import io.sluice.cluster.security.acl.Acl;
+import io.sluice.log.format.ByteReader;
+import io.sluice.log.format.ByteWriter;
+import io.sluice.security.acl.Acl;
+import io.sluice.security.identity.Identity;
+import io.sluice.security.identity.SubjectId;
+import io.sluice.security.user.ScramCredential;
 import java.util.List;
 
 /**

@@ -4,10 +4,10 @@ package io.sluice.cluster.leadership;
 import io.sluice.actors.group.GroupAccess;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.transaction.TransactionAccess;
-import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.settings.BrokerSettings;
 import java.util.UUID;
 
 /** A node's view of topics, leaders and coordinators, for those of its parts that must not depend on the whole node. Thread-safe. */

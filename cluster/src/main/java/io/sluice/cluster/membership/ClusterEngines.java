@@ -2,8 +2,8 @@
 package io.sluice.cluster.membership;
 
 import akka.remote.artery.tcp.SSLEngineProvider;
-import io.sluice.cluster.tls.TlsMaterial;
-import io.sluice.cluster.tls.TlsSource;
+import io.sluice.security.tls.TlsMaterial;
+import io.sluice.security.tls.TlsSource;
 import java.security.GeneralSecurityException;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;

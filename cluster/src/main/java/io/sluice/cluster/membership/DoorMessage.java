@@ -2,10 +2,10 @@
 package io.sluice.cluster.membership;
 
 import io.sluice.actors.SluiceSerializable;
-import io.sluice.cluster.metadata.ByteReader;
-import io.sluice.cluster.metadata.ByteWriter;
-import io.sluice.cluster.metadata.MetadataFormatException;
 import io.sluice.cluster.metadata.MetadataLevels;
+import io.sluice.log.format.ByteReader;
+import io.sluice.log.format.ByteWriter;
+import io.sluice.log.format.MetadataFormatException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.membership;
 
-import io.sluice.cluster.tls.TlsMaterial;
+import io.sluice.security.tls.TlsMaterial;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;

@@ -3,7 +3,7 @@ package io.sluice.cluster.membership;
 
 import akka.actor.Address;
 import akka.cluster.Member;
-import io.sluice.cluster.config.ClusterSettings.HostPort;
+import io.sluice.settings.ClusterSettings.HostPort;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

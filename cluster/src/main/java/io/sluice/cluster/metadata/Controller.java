@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.metadata;
 
-import io.sluice.cluster.quota.QuotaChange;
-import io.sluice.cluster.security.Identity;
-import io.sluice.cluster.security.ScramCredential;
-import io.sluice.cluster.security.ScramMechanism;
-import io.sluice.cluster.security.SubjectId;
-import io.sluice.cluster.security.acl.Acl;
-import io.sluice.cluster.security.acl.AclFilter;
 import io.sluice.log.ErrorCode;
+import io.sluice.security.acl.Acl;
+import io.sluice.security.acl.AclFilter;
+import io.sluice.security.identity.Identity;
+import io.sluice.security.identity.SubjectId;
+import io.sluice.security.quota.QuotaChange;
+import io.sluice.security.user.ScramCredential;
+import io.sluice.security.user.ScramMechanism;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

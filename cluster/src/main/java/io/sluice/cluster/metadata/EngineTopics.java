@@ -2,7 +2,7 @@
 package io.sluice.cluster.metadata;
 
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
-import io.sluice.cluster.security.EngineResources;
+import io.sluice.security.engine.EngineResources;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;

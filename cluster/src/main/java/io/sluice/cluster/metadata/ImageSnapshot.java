@@ -3,6 +3,7 @@ package io.sluice.cluster.metadata;
 
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.format.CheckedFormat;
+import io.sluice.log.format.MetadataFormatException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.metadata;
 
-import io.sluice.cluster.security.EngineResources;
+import io.sluice.security.engine.EngineResources;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

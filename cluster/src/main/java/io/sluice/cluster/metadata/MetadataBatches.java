@@ -4,6 +4,7 @@ package io.sluice.cluster.metadata;
 import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.batch.Record;
 import io.sluice.log.batch.Records;
+import io.sluice.log.format.MetadataFormatException;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.ArrayList;

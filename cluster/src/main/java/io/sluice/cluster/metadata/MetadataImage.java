@@ -2,8 +2,8 @@
 package io.sluice.cluster.metadata;
 
 import io.sluice.actors.replication.ReplicaSet;
-import io.sluice.cluster.security.SecuredCluster;
-import io.sluice.cluster.security.acl.Resource;
+import io.sluice.security.acl.Resource;
+import io.sluice.security.image.SecuredCluster;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;

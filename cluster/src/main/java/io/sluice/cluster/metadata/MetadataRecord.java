@@ -2,14 +2,14 @@
 package io.sluice.cluster.metadata;
 
 import io.sluice.actors.replication.ReplicaSet;
-import io.sluice.cluster.quota.QuotaChange;
-import io.sluice.cluster.security.ClusterSecret;
-import io.sluice.cluster.security.Logouts;
-import io.sluice.cluster.security.Principal;
-import io.sluice.cluster.security.Revocation;
-import io.sluice.cluster.security.ScramCredential;
-import io.sluice.cluster.security.SubjectId;
-import io.sluice.cluster.security.acl.Acl;
+import io.sluice.security.acl.Acl;
+import io.sluice.security.identity.SubjectId;
+import io.sluice.security.quota.QuotaChange;
+import io.sluice.security.user.ClusterSecret;
+import io.sluice.security.user.Logouts;
+import io.sluice.security.user.Revocation;
+import io.sluice.security.user.ScramCredential;
+import io.sluice.settings.value.Principal;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

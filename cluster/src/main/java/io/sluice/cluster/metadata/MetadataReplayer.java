@@ -14,6 +14,7 @@ import io.sluice.actors.repair.Repairs;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
 import io.sluice.log.VerifiedBatches;
+import io.sluice.log.format.MetadataFormatException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

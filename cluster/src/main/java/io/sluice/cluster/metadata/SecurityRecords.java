@@ -2,15 +2,15 @@
 package io.sluice.cluster.metadata;
 
 import io.sluice.cluster.metadata.MetadataRecord.SecurityRecord;
-import io.sluice.cluster.quota.QuotaChange;
-import io.sluice.cluster.security.ClusterSecret;
-import io.sluice.cluster.security.Logouts;
-import io.sluice.cluster.security.Principal;
-import io.sluice.cluster.security.Revocations;
-import io.sluice.cluster.security.ScramCredential;
-import io.sluice.cluster.security.SecurityImage;
-import io.sluice.cluster.security.acl.Acl;
-import io.sluice.cluster.security.acl.AclIndex;
+import io.sluice.security.acl.Acl;
+import io.sluice.security.acl.AclIndex;
+import io.sluice.security.image.SecurityImage;
+import io.sluice.security.quota.QuotaChange;
+import io.sluice.security.user.ClusterSecret;
+import io.sluice.security.user.Logouts;
+import io.sluice.security.user.Revocations;
+import io.sluice.security.user.ScramCredential;
+import io.sluice.settings.value.Principal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -24,7 +24,8 @@ public final class RepairCalls {
 
     private RepairCalls() {}
 
-    static void ask(RemoteCalls link, int broker, ReplicaKey key, RepairRequest request, Consumer<RepairAnswer> reply) {
+    public static void ask(
+            RemoteCalls link, int broker, ReplicaKey key, RepairRequest request, Consumer<RepairAnswer> reply) {
         CompletableFuture<Void> unused = link.call(broker, NAME, RepairCodec.encodeRequest(key, request))
                 .orTimeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
                 .thenApply(result -> result.error() == ErrorCode.NONE

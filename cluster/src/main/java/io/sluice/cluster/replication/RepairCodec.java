@@ -5,10 +5,10 @@ import io.sluice.actors.repair.CompactionMarks;
 import io.sluice.actors.repair.RepairAnswer;
 import io.sluice.actors.repair.RepairRequest;
 import io.sluice.actors.replication.ReplicaKey;
-import io.sluice.cluster.metadata.ByteReader;
-import io.sluice.cluster.metadata.ByteWriter;
 import io.sluice.log.LogView;
 import io.sluice.log.VerifiedBatches;
+import io.sluice.log.format.ByteReader;
+import io.sluice.log.format.ByteWriter;
 import java.nio.ByteBuffer;
 
 /**

@@ -95,7 +95,7 @@ public final class KnownVoters {
     }
 
     /** Only before the node starts. */
-    synchronized void forget() throws IOException {
+    public synchronized void forget() throws IOException {
         file.delete();
         current = null;
         stored = false;

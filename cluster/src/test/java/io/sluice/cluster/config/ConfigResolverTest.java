@@ -3,7 +3,10 @@ package io.sluice.cluster.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.config.ResolvedConfig.Candidate;
+import io.sluice.settings.BrokerSettings;
+import io.sluice.settings.ConfigSource;
+import io.sluice.settings.ResolvedConfig;
+import io.sluice.settings.ResolvedConfig.Candidate;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.cluster.metadata.Controller;
 import io.sluice.log.ErrorCode;
+import io.sluice.settings.BrokerSettings;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

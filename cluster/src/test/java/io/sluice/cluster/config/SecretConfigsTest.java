@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.cluster.metadata.Controller;
 import io.sluice.log.ErrorCode;
+import io.sluice.settings.BrokerSettings;
+import io.sluice.settings.SettingsSource;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -7,6 +7,7 @@ import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.log.LogConfig;
 import io.sluice.log.TierConfig;
 import io.sluice.log.batch.Compression;
+import io.sluice.settings.BrokerSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

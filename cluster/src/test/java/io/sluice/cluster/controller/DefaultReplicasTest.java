@@ -3,10 +3,8 @@ package io.sluice.cluster.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.CatalogConfigRules;
 import io.sluice.cluster.config.ConfigResolver;
-import io.sluice.cluster.config.ResolvedConfig;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.ConfigRules;
 import io.sluice.cluster.metadata.Controller.ConfigChange;
@@ -21,6 +19,8 @@ import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.MetadataLevels;
 import io.sluice.log.ErrorCode;
+import io.sluice.settings.BrokerSettings;
+import io.sluice.settings.ResolvedConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -4,8 +4,8 @@ package io.sluice.cluster.leadership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.actors.partition.PartitionHandle;
-import io.sluice.cluster.FakeLeader;
 import io.sluice.cluster.membership.Leaderships;
+import io.sluice.cluster.sharding.FakeLeader;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 

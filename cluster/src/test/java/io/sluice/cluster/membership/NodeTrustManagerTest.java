@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.tls.TlsSource;
+import io.sluice.security.tls.TlsSource;
+import io.sluice.settings.BrokerSettings;
 import io.sluice.testing.TestCertificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;

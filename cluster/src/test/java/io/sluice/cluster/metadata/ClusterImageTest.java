@@ -4,6 +4,7 @@ package io.sluice.cluster.metadata;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.log.format.MetadataFormatException;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

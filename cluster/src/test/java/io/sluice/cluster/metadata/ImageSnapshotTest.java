@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.format.CheckedFormat;
+import io.sluice.log.format.MetadataFormatException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;

@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.actors.replication.ReplicaSet;
-import io.sluice.cluster.security.ClusterSecret;
-import io.sluice.cluster.security.Logouts;
-import io.sluice.cluster.security.Principal;
-import io.sluice.cluster.security.Secret;
-import io.sluice.cluster.security.SubjectId;
+import io.sluice.log.format.MetadataFormatException;
+import io.sluice.security.identity.SubjectId;
+import io.sluice.security.user.ClusterSecret;
+import io.sluice.security.user.Logouts;
+import io.sluice.settings.value.Principal;
+import io.sluice.settings.value.Secret;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;

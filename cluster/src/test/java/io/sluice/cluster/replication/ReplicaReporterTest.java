@@ -3,7 +3,6 @@ package io.sluice.cluster.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.FakeLeader;
 import io.sluice.cluster.controller.ControllerAccess;
 import io.sluice.cluster.controller.ControllerDirectory.Answer;
 import io.sluice.cluster.controller.ControllerRequest;
@@ -12,6 +11,7 @@ import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.Reassignment;
 import io.sluice.cluster.metadata.MetadataRecord;
+import io.sluice.cluster.sharding.FakeLeader;
 import io.sluice.cluster.sharding.LocalPartitions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -10,7 +10,6 @@ import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.actors.replication.ReplicaSet;
 import io.sluice.actors.replication.ReplicaState;
 import io.sluice.actors.replication.ReplicaStateStore;
-import io.sluice.cluster.FakeLeader;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.ConfigRules;
 import io.sluice.cluster.metadata.Controller.ResourceType;

@@ -7,11 +7,11 @@ import static org.awaitility.Awaitility.await;
 import akka.actor.ActorRef;
 import akka.actor.PoisonPill;
 import io.netty.channel.Channel;
-import io.sluice.cluster.NodeOptions;
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.security.port.ClusterPort;
-import io.sluice.deploy.Main;
-import io.sluice.deploy.broker.Broker;
+import io.sluice.cli.Main;
+import io.sluice.node.NodeOptions;
+import io.sluice.node.port.ClusterPort;
+import io.sluice.server.Broker;
+import io.sluice.settings.BrokerSettings;
 import io.sluice.testing.LogLines;
 import io.sluice.testing.NodeSettings;
 import io.sluice.testing.Patience;
@@ -125,7 +125,7 @@ class ListenerFailureIT {
                 "127.0.0.1:0",
                 "sluice.sql.listen",
                 "127.0.0.1:" + ReservedPorts.next());
-        try (LogLines log = new LogLines("io.sluice.cluster.node");
+        try (LogLines log = new LogLines("io.sluice.node.assembly");
                 Broker broker = Broker.start(BrokerSettings.parse(NodeSettings.of(settings)))) {
             fault.accept(broker);
 

@@ -4,7 +4,7 @@ package io.sluice.deploy.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.deploy.command.Cli;
+import io.sluice.cli.Cli;
 import io.sluice.deploy.process.Distribution.Running;
 import java.nio.file.Path;
 import java.util.Map;

@@ -4,8 +4,8 @@ package io.sluice.deploy.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.deploy.command.Cli;
+import io.sluice.cli.Cli;
+import io.sluice.settings.BrokerSettings;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;

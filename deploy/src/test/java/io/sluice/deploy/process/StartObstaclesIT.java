@@ -3,9 +3,9 @@ package io.sluice.deploy.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.directory.DataDirectory;
 import io.sluice.deploy.process.Distribution.Result;
 import io.sluice.deploy.process.Distribution.Running;
+import io.sluice.node.directory.DataDirectory;
 import io.sluice.testing.Requirement;
 import java.net.InetAddress;
 import java.net.ServerSocket;

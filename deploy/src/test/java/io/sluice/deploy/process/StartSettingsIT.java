@@ -3,7 +3,7 @@ package io.sluice.deploy.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.deploy.command.Cli;
+import io.sluice.cli.Cli;
 import io.sluice.deploy.process.Distribution.Result;
 import io.sluice.deploy.process.Distribution.Running;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ package io.sluice.deploy.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.deploy.command.Cli;
-import io.sluice.deploy.command.sql.MockSqlNode;
+import io.sluice.cli.Cli;
+import io.sluice.cli.sql.MockSqlNode;
 import io.sluice.deploy.process.Distribution.Running;
 import io.sluice.testing.Requirement;
 import java.io.BufferedReader;

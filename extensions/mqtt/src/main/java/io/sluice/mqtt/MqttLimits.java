@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt;
 
-import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.settings.BrokerSettings;
 
 /**
  * The limits of MQTT on one node, read once so that tests can pass their own.

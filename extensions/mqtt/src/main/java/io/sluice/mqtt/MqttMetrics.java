@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt;
 
-import io.sluice.cluster.metrics.Meters;
-import io.sluice.cluster.security.RefusalLog;
-import io.sluice.cluster.security.UserText;
-import io.sluice.mqtt.feed.PartitionId;
+import io.sluice.node.metrics.Meters;
+import io.sluice.security.audit.RefusalLog;
+import io.sluice.security.identity.UserText;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Locale;
@@ -97,7 +96,7 @@ public final class MqttMetrics {
                         + fromOffset);
     }
 
-    void register(Meters meters) {
+    public void register(Meters meters) {
         meters.gauge("mqtt.connections", "MQTT connections on this node", connections::get);
         meters.gauge("mqtt.output.bytes", "Bytes that wait for full MQTT sockets", outputBytes::get);
         meters.gauge(

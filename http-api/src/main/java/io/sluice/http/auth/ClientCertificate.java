@@ -2,7 +2,7 @@
 package io.sluice.http.auth;
 
 import akka.http.javadsl.model.AttributeKey;
-import io.sluice.cluster.security.Principal;
+import io.sluice.settings.value.Principal;
 
 /** The attribute of a request whose connection was authenticated by TLS. */
 public record ClientCertificate(Principal principal) {

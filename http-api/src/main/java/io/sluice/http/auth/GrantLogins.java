@@ -1,20 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.auth;
 
-import io.sluice.cluster.Node;
-import io.sluice.cluster.quota.QuotaType;
-import io.sluice.cluster.security.Security;
-import io.sluice.cluster.security.Session;
-import io.sluice.cluster.security.acl.Access;
-import io.sluice.http.grant.Grant;
 import io.sluice.http.grant.GrantTokens;
 import io.sluice.http.grant.Subjects;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Exchange;
+import io.sluice.http.route.Grant;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.http.route.Subject;
+import io.sluice.node.Node;
+import io.sluice.security.Security;
+import io.sluice.security.access.Access;
+import io.sluice.security.identity.Session;
+import io.sluice.security.quota.QuotaType;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.auth;
 
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.config.ClientAuth;
-import io.sluice.cluster.config.ConfigKey;
-import io.sluice.cluster.config.ListenerSettings;
-import io.sluice.cluster.config.SecuritySettings;
 import io.sluice.http.route.Words;
+import io.sluice.settings.BrokerSettings;
+import io.sluice.settings.ClientAuth;
+import io.sluice.settings.ConfigKey;
+import io.sluice.settings.ListenerSettings;
+import io.sluice.settings.SecuritySettings;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

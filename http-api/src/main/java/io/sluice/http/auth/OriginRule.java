@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.auth;
 
-import io.sluice.cluster.config.PageOrigin;
 import io.sluice.http.route.Problem;
+import io.sluice.settings.PageOrigin;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Collection;

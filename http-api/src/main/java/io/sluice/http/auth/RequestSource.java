@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.auth;
 
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.config.Listener;
-import io.sluice.cluster.config.PageOrigin;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Exchange;
+import io.sluice.settings.BrokerSettings;
+import io.sluice.settings.Listener;
+import io.sluice.settings.PageOrigin;
 import java.util.Optional;
 import java.util.Set;
 

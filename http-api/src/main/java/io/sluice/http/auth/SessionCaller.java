@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.auth;
 
-import io.sluice.cluster.Node;
-import io.sluice.cluster.quota.QuotaType;
-import io.sluice.cluster.security.Identity;
-import io.sluice.cluster.security.Principal;
-import io.sluice.cluster.security.Session;
-import io.sluice.cluster.security.acl.Access;
 import io.sluice.http.grant.GrantTokens;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
+import io.sluice.node.Node;
+import io.sluice.security.access.Access;
+import io.sluice.security.identity.Identity;
+import io.sluice.security.identity.Session;
+import io.sluice.security.quota.QuotaType;
+import io.sluice.settings.value.Principal;
 import java.util.concurrent.Executor;
 
 /** A caller whose session, rights and quotas are those of a node. */

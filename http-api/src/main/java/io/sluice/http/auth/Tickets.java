@@ -2,16 +2,16 @@
 package io.sluice.http.auth;
 
 import akka.http.javadsl.model.AttributeKeys;
-import io.sluice.cluster.metadata.ByteReader;
-import io.sluice.cluster.metadata.ByteWriter;
-import io.sluice.cluster.security.Identity;
-import io.sluice.cluster.security.Principal;
-import io.sluice.cluster.security.Security;
-import io.sluice.cluster.security.Session;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.http.route.SignedText;
+import io.sluice.log.format.ByteReader;
+import io.sluice.log.format.ByteWriter;
+import io.sluice.security.Security;
+import io.sluice.security.identity.Identity;
+import io.sluice.security.identity.Session;
+import io.sluice.settings.value.Principal;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;

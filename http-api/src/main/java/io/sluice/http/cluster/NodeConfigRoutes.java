@@ -3,9 +3,7 @@ package io.sluice.http.cluster;
 
 import akka.http.javadsl.model.HttpMethods;
 import akka.http.javadsl.model.HttpResponse;
-import io.sluice.cluster.Node;
 import io.sluice.cluster.config.ConfigResolver;
-import io.sluice.cluster.security.acl.Operation;
 import io.sluice.http.forward.OtherNodes;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Endpoint;
@@ -15,6 +13,8 @@ import io.sluice.http.route.ProblemKind;
 import io.sluice.http.route.Right;
 import io.sluice.http.route.Routes;
 import io.sluice.http.topic.ConfigJson;
+import io.sluice.node.Node;
+import io.sluice.security.acl.Operation;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -3,9 +3,9 @@ package io.sluice.http.filter;
 
 import io.sluice.actors.subscription.IndexedFilter;
 import io.sluice.actors.subscription.RequiredValues;
+import io.sluice.http.encoding.DecodedHeaders;
+import io.sluice.http.encoding.Side;
 import io.sluice.http.filter.Expression.Literal;
-import io.sluice.http.record.DecodedHeaders;
-import io.sluice.http.record.Side;
 import io.sluice.log.batch.Record;
 import java.nio.ByteBuffer;
 import java.util.Map;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.filter;
 
-import io.sluice.http.record.Encoding;
+import io.sluice.http.encoding.Encoding;
 import io.sluice.http.route.Problem;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.filter;
 
-import io.sluice.http.record.DecodedHeaders;
-import io.sluice.http.record.Encoding;
-import io.sluice.http.record.Side;
+import io.sluice.http.encoding.DecodedHeaders;
+import io.sluice.http.encoding.Encoding;
+import io.sluice.http.encoding.Side;
 import io.sluice.log.batch.Record;
 import java.util.function.Predicate;
 

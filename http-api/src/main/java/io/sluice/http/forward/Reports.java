@@ -2,11 +2,11 @@
 package io.sluice.http.forward;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import io.sluice.cluster.Node;
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.Json;
+import io.sluice.node.Node;
+import io.sluice.security.acl.Operation;
+import io.sluice.security.acl.Resource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.grant;
 
-import io.sluice.cluster.Node;
-import io.sluice.cluster.config.SecuritySettings;
-import io.sluice.cluster.metadata.ByteReader;
-import io.sluice.cluster.metadata.ByteWriter;
-import io.sluice.cluster.security.Identity;
-import io.sluice.cluster.security.Session;
+import io.sluice.http.route.Grant;
 import io.sluice.http.route.SignedText;
+import io.sluice.log.format.ByteReader;
+import io.sluice.log.format.ByteWriter;
+import io.sluice.node.Node;
+import io.sluice.security.identity.Identity;
+import io.sluice.security.identity.Session;
+import io.sluice.settings.SecuritySettings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;

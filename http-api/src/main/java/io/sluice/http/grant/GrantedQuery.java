@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.http.query.QueryEvent;
 import io.sluice.http.query.QuerySource;
 import io.sluice.http.route.Caller;
+import io.sluice.http.route.Grant;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;

@@ -3,9 +3,9 @@ package io.sluice.http.grant;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.sluice.cluster.security.SubjectId;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
+import io.sluice.security.identity.SubjectId;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -2,15 +2,15 @@
 package io.sluice.http.group;
 
 import akka.util.ByteString;
-import io.sluice.cluster.Node;
-import io.sluice.cluster.group.ForeignSettings;
 import io.sluice.cluster.metadata.Controller;
-import io.sluice.cluster.share.DeadLetterRights;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.ErrorProblems;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.JsonBody;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
+import io.sluice.node.group.ForeignSettings;
+import io.sluice.queues.share.DeadLetterRights;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;

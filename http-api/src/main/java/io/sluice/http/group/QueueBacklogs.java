@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.group;
 
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.group.GroupRequest.DescribeEpochGroup;
 import io.sluice.actors.group.GroupType;
-import io.sluice.actors.group.PartitionSet;
 import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.share.ShareResponse;
 import io.sluice.actors.subscription.PartitionName;
-import io.sluice.cluster.Node;
-import io.sluice.cluster.share.queue.Queues;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
+import io.sluice.queues.worker.Queues;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

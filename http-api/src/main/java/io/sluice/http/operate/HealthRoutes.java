@@ -3,12 +3,12 @@ package io.sluice.http.operate;
 
 import akka.http.javadsl.model.HttpMethods;
 import akka.http.javadsl.model.HttpResponse;
-import io.sluice.cluster.Health;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.Right;
 import io.sluice.http.route.Routes;
+import io.sluice.node.Health;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -2,12 +2,8 @@
 package io.sluice.http.overview;
 
 import io.sluice.actors.group.GroupType;
-import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.DeadLetterTopics;
 import io.sluice.cluster.metadata.MetadataImage;
-import io.sluice.cluster.security.EngineResources;
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.overview.History.Figure;
 import io.sluice.http.overview.NodeReport.Group;
 import io.sluice.http.overview.NodeReport.Reading;
@@ -15,6 +11,10 @@ import io.sluice.http.overview.Snapshots.Latest;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.ListQuery;
+import io.sluice.security.acl.Operation;
+import io.sluice.security.acl.Resource;
+import io.sluice.security.engine.EngineResources;
+import io.sluice.settings.BrokerSettings;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

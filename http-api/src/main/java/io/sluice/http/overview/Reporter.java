@@ -2,14 +2,14 @@
 package io.sluice.http.overview;
 
 import io.sluice.actors.partition.PartitionHandle;
-import io.sluice.cluster.Node;
-import io.sluice.cluster.directory.DiskSpace;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.http.overview.NodeReport.Topic;
 import io.sluice.http.topic.TierSizes;
 import io.sluice.log.LogView;
 import io.sluice.log.OffsetJumps;
+import io.sluice.node.Node;
+import io.sluice.node.directory.DiskSpace;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,13 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.overview;
 
-import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.TopicConfigs;
 import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.overview.History.Figure;
 import io.sluice.http.overview.NodeReport.Group;
 import io.sluice.http.overview.NodeReport.Topic;
@@ -15,6 +12,9 @@ import io.sluice.http.overview.Snapshots.Latest;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.ListQuery;
 import io.sluice.log.LogConfig;
+import io.sluice.security.acl.Operation;
+import io.sluice.security.acl.Resource;
+import io.sluice.settings.BrokerSettings;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

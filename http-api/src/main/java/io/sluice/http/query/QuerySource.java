@@ -3,7 +3,7 @@ package io.sluice.http.query;
 
 import akka.stream.javadsl.Source;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.sluice.cluster.security.acl.Access;
+import io.sluice.security.access.Access;
 import java.util.OptionalLong;
 
 /** Runs the frame {@code query}. A service offers it as one of its parts. */

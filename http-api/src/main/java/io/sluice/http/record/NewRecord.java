@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.record;
 
-import io.sluice.cluster.produce.ProducerRecord;
 import io.sluice.log.batch.Record;
+import io.sluice.node.produce.ProducerRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

@@ -3,7 +3,6 @@ package io.sluice.http.record;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.actors.partition.PartitionHandle;
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.http.forward.OtherNodes;
 import io.sluice.http.route.Problem;
@@ -12,6 +11,7 @@ import io.sluice.http.route.ProblemKind;
 import io.sluice.log.LogView;
 import io.sluice.log.LogView.Bound;
 import io.sluice.log.NotCachedException;
+import io.sluice.node.Node;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;

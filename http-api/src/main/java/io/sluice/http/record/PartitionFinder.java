@@ -3,7 +3,6 @@ package io.sluice.http.record;
 
 import akka.http.javadsl.model.HttpResponse;
 import io.sluice.actors.partition.PartitionHandle;
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.http.forward.OtherNodes;
@@ -11,6 +10,7 @@ import io.sluice.http.route.Exchange;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
+import io.sluice.node.Node;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.record;
 
-import io.sluice.cluster.produce.ProduceException;
-import io.sluice.cluster.produce.ProduceRequest;
-import io.sluice.cluster.produce.RecordResult;
-import io.sluice.cluster.produce.UnknownPartitionException;
 import io.sluice.http.route.ErrorProblems;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
+import io.sluice.node.produce.ProduceException;
+import io.sluice.node.produce.ProduceRequest;
+import io.sluice.node.produce.RecordResult;
+import io.sluice.node.produce.UnknownPartitionException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;

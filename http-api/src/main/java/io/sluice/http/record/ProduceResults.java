@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.record;
 
-import io.sluice.cluster.produce.ProduceRequest;
-import io.sluice.cluster.produce.RecordResult;
 import io.sluice.http.route.Problem;
+import io.sluice.node.produce.ProduceRequest;
+import io.sluice.node.produce.RecordResult;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

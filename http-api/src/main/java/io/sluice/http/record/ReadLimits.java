@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.record;
 
-import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.settings.BrokerSettings;
 
 /**
  * What one read may ask for.

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.record;
 
+import io.sluice.http.encoding.Encoding;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;

@@ -4,7 +4,7 @@ package io.sluice.http.record;
 import io.sluice.actors.download.Downloads;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.read.DamagedOffsets;
-import io.sluice.actors.subscription.StoredBatches;
+import io.sluice.actors.subscription.engine.StoredBatches;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;

@@ -2,6 +2,7 @@
 package io.sluice.http.record;
 
 import io.sluice.actors.subscription.RecordDecoder;
+import io.sluice.http.encoding.DecodedHeaders;
 import java.util.concurrent.CompletionStage;
 
 /** What the encoding {@code schema} needs of a registry, which is a service of the node. Thread-safe. */

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.record;
 
-import io.sluice.cluster.produce.ProducerRecord;
+import io.sluice.http.encoding.DecodedHeaders;
+import io.sluice.http.encoding.Side;
 import io.sluice.http.route.ErrorProblems;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
+import io.sluice.node.produce.ProducerRecord;
 
 /** Turns JSON into a key or value as the registry's serializers write it. For one thread at a time, which may block. */
 @FunctionalInterface

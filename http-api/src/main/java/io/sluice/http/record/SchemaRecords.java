@@ -2,9 +2,10 @@
 package io.sluice.http.record;
 
 import io.sluice.actors.subscription.RecordDecoder;
-import io.sluice.cluster.Node;
+import io.sluice.http.encoding.Encoding;
 import io.sluice.http.route.MemoryBudget;
 import io.sluice.http.route.Peer;
+import io.sluice.node.Node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

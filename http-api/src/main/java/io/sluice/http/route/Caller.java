@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.route;
 
-import io.sluice.cluster.quota.QuotaType;
-import io.sluice.cluster.security.Identity;
-import io.sluice.cluster.security.acl.Access;
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.Resource;
-import io.sluice.http.grant.Grant;
+import io.sluice.security.access.Access;
+import io.sluice.security.acl.Operation;
+import io.sluice.security.acl.Resource;
+import io.sluice.security.identity.Identity;
+import io.sluice.security.quota.QuotaType;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.Optional;

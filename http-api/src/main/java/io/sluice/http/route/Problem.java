@@ -2,7 +2,7 @@
 package io.sluice.http.route;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.sluice.cluster.security.UserText;
+import io.sluice.security.identity.UserText;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.route;
 
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.Resource;
+import io.sluice.security.acl.Operation;
+import io.sluice.security.acl.Resource;
 import java.util.function.Consumer;
 import java.util.function.Function;
 

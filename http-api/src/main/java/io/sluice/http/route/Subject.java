@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.route;
 
-import io.sluice.cluster.quota.QuotaType;
+import io.sluice.security.quota.QuotaType;
 
 /** The customer behind a grant. All grants that one issuer has given it share its limits on this node. Thread-safe. */
 public interface Subject {

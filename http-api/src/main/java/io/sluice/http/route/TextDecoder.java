@@ -4,7 +4,7 @@ package io.sluice.http.route;
 import akka.http.javadsl.model.ContentType;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
-import io.sluice.cluster.config.SavedText;
+import io.sluice.settings.SavedText;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;

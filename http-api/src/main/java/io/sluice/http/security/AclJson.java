@@ -2,19 +2,19 @@
 package io.sluice.http.security;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.sluice.cluster.security.Principal;
-import io.sluice.cluster.security.acl.Acl;
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.PatternType;
-import io.sluice.cluster.security.acl.Permission;
-import io.sluice.cluster.security.acl.Resource;
-import io.sluice.cluster.security.acl.ResourcePattern;
-import io.sluice.cluster.security.acl.ResourceType;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.JsonBody;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
+import io.sluice.security.acl.Acl;
+import io.sluice.security.acl.Operation;
+import io.sluice.security.acl.PatternType;
+import io.sluice.security.acl.Permission;
+import io.sluice.security.acl.Resource;
+import io.sluice.security.acl.ResourcePattern;
+import io.sluice.security.acl.ResourceType;
+import io.sluice.settings.value.Principal;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;

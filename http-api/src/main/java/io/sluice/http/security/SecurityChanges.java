@@ -2,9 +2,7 @@
 package io.sluice.http.security;
 
 import akka.http.javadsl.model.HttpResponse;
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.Controller;
-import io.sluice.cluster.security.acl.Operation;
 import io.sluice.http.auth.RequestSource;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Caller;
@@ -15,6 +13,8 @@ import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.http.route.Right;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
+import io.sluice.security.acl.Operation;
 import java.util.List;
 
 /** What all changes of users, ACLs and quotas have in common. */

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.server;
 
-import io.sluice.cluster.Node;
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.config.ClusterSettings.HostPort;
-import io.sluice.cluster.config.ConfigKey;
-import io.sluice.cluster.config.Listener;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
+import io.sluice.node.Node;
+import io.sluice.settings.BrokerSettings;
+import io.sluice.settings.ClusterSettings.HostPort;
+import io.sluice.settings.ConfigKey;
+import io.sluice.settings.Listener;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.server;
 
-import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.http.auth.LoginMethod;
+import io.sluice.settings.BrokerSettings;
 import java.time.Duration;
 
 /**

@@ -4,7 +4,7 @@ package io.sluice.http.server;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.sluice.cluster.security.RefusalLog;
+import io.sluice.security.audit.RefusalLog;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** What the HTTP server counts and logs. */

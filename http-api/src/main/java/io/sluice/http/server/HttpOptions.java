@@ -2,10 +2,10 @@
 package io.sluice.http.server;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.http.route.Endpoint;
 import io.sluice.http.service.HttpApi;
 import io.sluice.http.socket.SocketOptions;
+import io.sluice.settings.BrokerSettings;
 import java.time.InstantSource;
 import java.util.List;
 

@@ -2,14 +2,14 @@
 package io.sluice.http.server;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.sluice.cluster.SluiceNode;
 import io.sluice.cluster.StartupException;
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.config.ClusterSettings;
-import io.sluice.cluster.config.ClusterSettings.HostPort;
-import io.sluice.cluster.config.Listener;
-import io.sluice.cluster.service.Protocol;
 import io.sluice.http.service.HttpApi;
+import io.sluice.node.Protocol;
+import io.sluice.node.SluiceNode;
+import io.sluice.settings.BrokerSettings;
+import io.sluice.settings.ClusterSettings;
+import io.sluice.settings.ClusterSettings.HostPort;
+import io.sluice.settings.Listener;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;

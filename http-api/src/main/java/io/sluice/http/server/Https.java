@@ -2,13 +2,13 @@
 package io.sluice.http.server;
 
 import io.sluice.actors.dispatch.ThreadPools;
-import io.sluice.cluster.Node;
-import io.sluice.cluster.config.SecuritySettings;
-import io.sluice.cluster.security.AuditLog;
-import io.sluice.cluster.security.Principal;
-import io.sluice.cluster.security.Session;
-import io.sluice.cluster.tls.TlsSource;
 import io.sluice.http.auth.ClientCertificate;
+import io.sluice.node.Node;
+import io.sluice.security.audit.AuditLog;
+import io.sluice.security.identity.Session;
+import io.sluice.security.tls.TlsSource;
+import io.sluice.settings.SecuritySettings;
+import io.sluice.settings.value.Principal;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -7,10 +7,10 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.scaladsl.model.ErrorInfo;
 import akka.http.scaladsl.model.StatusCode;
 import akka.http.scaladsl.settings.ServerSettings;
-import io.sluice.cluster.security.RefusalLog;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
+import io.sluice.security.audit.RefusalLog;
 import java.util.Map;
 
 /**

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.socket;
 
-import io.sluice.cluster.produce.Acks;
-import io.sluice.cluster.produce.IdempotentProducer;
 import io.sluice.http.socket.frame.FrameError;
 import io.sluice.http.socket.frame.FrameException;
 import io.sluice.http.socket.frame.ProduceFrame;
 import io.sluice.http.socket.frame.ServerFrame;
 import io.sluice.http.socket.wire.CloseCode;
+import io.sluice.node.produce.Acks;
+import io.sluice.node.produce.IdempotentProducer;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;

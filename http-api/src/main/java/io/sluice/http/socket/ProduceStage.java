@@ -8,11 +8,11 @@ import akka.stream.Outlet;
 import akka.stream.stage.GraphStage;
 import akka.stream.stage.GraphStageLogic;
 import akka.util.ByteString;
-import io.sluice.cluster.produce.RecordProducer;
 import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.MemoryBudget;
 import io.sluice.http.socket.frame.FrameCodec;
+import io.sluice.node.produce.RecordProducer;
 import java.util.concurrent.Executor;
 
 /** A connection that has become a WebSocket for producing: bytes of the wire in, bytes of the wire out. */

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.socket;
 
-import io.sluice.cluster.security.Identity;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.socket.frame.FrameError;
 import io.sluice.http.socket.frame.ServerFrame;
+import io.sluice.security.identity.Identity;
 import java.time.InstantSource;
 import java.util.Optional;
 

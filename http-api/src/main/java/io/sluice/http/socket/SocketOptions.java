@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.socket;
 
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.config.ConfigKey;
+import io.sluice.settings.BrokerSettings;
+import io.sluice.settings.ConfigKey;
 import java.time.Duration;
 import java.util.Set;
 

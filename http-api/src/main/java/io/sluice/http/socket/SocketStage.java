@@ -10,11 +10,11 @@ import akka.stream.stage.GraphStageLogic;
 import akka.util.ByteString;
 import io.sluice.actors.subscription.AnswerMemory;
 import io.sluice.actors.subscription.Subscriptions;
-import io.sluice.cluster.share.queue.Queues;
 import io.sluice.http.query.QuerySource;
 import io.sluice.http.record.SchemaRecords;
 import io.sluice.http.route.Caller;
 import io.sluice.http.socket.frame.FrameCodec;
+import io.sluice.queues.worker.Queues;
 
 /** A connection that has become a WebSocket: bytes of the wire in, bytes of the wire out. */
 final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.topic;
 
-import io.sluice.cluster.config.ResolvedConfig;
 import io.sluice.http.route.Words;
+import io.sluice.settings.ResolvedConfig;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

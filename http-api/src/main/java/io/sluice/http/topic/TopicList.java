@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.topic;
 
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.forward.OtherNodes;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
+import io.sluice.node.Node;
+import io.sluice.security.acl.Operation;
+import io.sluice.security.acl.Resource;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

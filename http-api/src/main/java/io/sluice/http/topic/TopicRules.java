@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.topic;
 
-import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.config.ConfigChanges;
 import io.sluice.cluster.config.IneffectiveSettings;
 import io.sluice.cluster.config.TopicConfigs;
@@ -22,6 +21,7 @@ import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.log.ErrorCode;
+import io.sluice.settings.BrokerSettings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,15 +2,15 @@
 package io.sluice.http.transaction;
 
 import akka.http.javadsl.model.HttpResponse;
-import io.sluice.cluster.produce.RecordResult;
-import io.sluice.cluster.produce.TopicRecord;
-import io.sluice.cluster.produce.TransactionOutcome;
 import io.sluice.http.record.ProduceProblems;
 import io.sluice.http.route.Answers;
 import io.sluice.http.route.ErrorProblems;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.produce.RecordResult;
+import io.sluice.node.produce.TopicRecord;
+import io.sluice.node.produce.TransactionOutcome;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

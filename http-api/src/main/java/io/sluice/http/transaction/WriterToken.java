@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.transaction;
 
-import io.sluice.cluster.produce.TransactionalProducer;
 import io.sluice.http.route.JsonBody;
 import io.sluice.http.route.ProblemException;
+import io.sluice.node.produce.TransactionalProducer;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

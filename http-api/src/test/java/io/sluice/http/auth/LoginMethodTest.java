@@ -3,7 +3,7 @@ package io.sluice.http.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.settings.BrokerSettings;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -4,10 +4,10 @@ package io.sluice.http.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sluice.cluster.security.Identity;
-import io.sluice.cluster.security.Principal;
-import io.sluice.cluster.security.Security;
-import io.sluice.cluster.security.Session;
+import io.sluice.security.Security;
+import io.sluice.security.identity.Identity;
+import io.sluice.security.identity.Session;
+import io.sluice.settings.value.Principal;
 import io.sluice.testing.node.OpenSecurity;
 import java.net.InetAddress;
 import java.time.Duration;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.sluice.http.record.DecodedHeaders;
-import io.sluice.http.record.Encoding;
-import io.sluice.http.record.Side;
+import io.sluice.http.encoding.DecodedHeaders;
+import io.sluice.http.encoding.Encoding;
+import io.sluice.http.encoding.Side;
 import io.sluice.log.batch.Record;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.actors.subscription.RecordField;
 import io.sluice.actors.subscription.RequiredValues;
-import io.sluice.http.record.DecodedHeaders;
+import io.sluice.http.encoding.DecodedHeaders;
 import io.sluice.log.batch.Record;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

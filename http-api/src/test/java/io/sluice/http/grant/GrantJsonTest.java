@@ -5,7 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.sluice.http.record.Encoding;
+import io.sluice.http.encoding.Encoding;
+import io.sluice.http.route.Grant;
 import io.sluice.http.route.Json;
 import io.sluice.http.route.ProblemException;
 import io.sluice.testing.Checkout;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.sluice.cluster.security.SubjectId;
+import io.sluice.security.identity.SubjectId;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.sluice.cluster.quota.QuotaType;
-import io.sluice.cluster.security.SubjectId;
 import io.sluice.http.route.Subject.Limit;
+import io.sluice.security.identity.SubjectId;
+import io.sluice.security.quota.QuotaType;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;

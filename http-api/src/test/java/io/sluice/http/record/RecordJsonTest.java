@@ -4,6 +4,7 @@ package io.sluice.http.record;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.http.encoding.Encoding;
 import io.sluice.log.LogView.Bound;
 import io.sluice.log.batch.Record;
 import java.nio.ByteBuffer;

@@ -3,9 +3,9 @@ package io.sluice.http.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.produce.ProduceException;
 import io.sluice.http.record.ProduceProblems;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.produce.ProduceException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

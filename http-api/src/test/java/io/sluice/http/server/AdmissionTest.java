@@ -4,8 +4,8 @@ package io.sluice.http.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.security.RefusalLog;
+import io.sluice.security.audit.RefusalLog;
+import io.sluice.settings.BrokerSettings;
 import io.sluice.testing.LogLines;
 import java.net.InetAddress;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.sluice.http.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.settings.BrokerSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

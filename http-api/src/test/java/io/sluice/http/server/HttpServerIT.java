@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.sluice.cluster.security.RefusalLog;
 import io.sluice.http.testing.Web;
+import io.sluice.security.audit.RefusalLog;
 import io.sluice.testing.LogLines;
 import java.io.IOException;
 import java.net.InetAddress;

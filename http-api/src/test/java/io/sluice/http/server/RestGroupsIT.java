@@ -4,9 +4,9 @@ package io.sluice.http.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.group.GroupRequest;
 import io.sluice.actors.group.GroupType;
-import io.sluice.actors.group.PartitionSet;
 import io.sluice.actors.group.TopicRights;
 import io.sluice.http.testing.Web;
 import io.sluice.testing.node.StreamsMembers;

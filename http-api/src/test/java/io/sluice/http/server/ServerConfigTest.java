@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import akka.io.Inet;
 import com.typesafe.config.ConfigFactory;
-import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.http.socket.SocketOptions;
+import io.sluice.settings.BrokerSettings;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.channels.SocketChannel;

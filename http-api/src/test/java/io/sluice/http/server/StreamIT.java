@@ -6,9 +6,9 @@ import static io.sluice.http.testing.Web.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.sluice.cluster.security.RefusalLog;
 import io.sluice.http.route.Json;
 import io.sluice.http.testing.Web;
+import io.sluice.security.audit.RefusalLog;
 import io.sluice.testing.LogLines;
 import java.io.BufferedReader;
 import java.io.IOException;

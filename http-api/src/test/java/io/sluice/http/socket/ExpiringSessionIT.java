@@ -3,17 +3,18 @@ package io.sluice.http.socket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.quota.QuotaType;
-import io.sluice.cluster.security.Identity;
-import io.sluice.cluster.security.Principal;
-import io.sluice.cluster.security.Session;
-import io.sluice.cluster.security.acl.Access;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.http.socket.frame.FrameFormat;
 import io.sluice.http.socket.frame.ServerFrame;
 import io.sluice.http.testing.NodeScript;
+import io.sluice.http.testing.TestSocket;
+import io.sluice.security.access.Access;
+import io.sluice.security.identity.Identity;
+import io.sluice.security.identity.Session;
+import io.sluice.security.quota.QuotaType;
+import io.sluice.settings.value.Principal;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.http.route.Json;
+import io.sluice.http.testing.QueueNode;
+import io.sluice.http.testing.TestSocket;
 import io.sluice.http.testing.Web;
 import io.sluice.testing.Patience;
 import java.net.URLEncoder;

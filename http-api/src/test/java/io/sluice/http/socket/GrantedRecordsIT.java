@@ -4,12 +4,14 @@ package io.sluice.http.socket;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.sluice.cluster.security.Principal;
-import io.sluice.cluster.security.acl.Acl;
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.socket.frame.FrameFormat;
+import io.sluice.http.testing.QueueNode;
+import io.sluice.http.testing.TestSocket;
 import io.sluice.http.testing.Web;
+import io.sluice.security.acl.Acl;
+import io.sluice.security.acl.Operation;
+import io.sluice.security.acl.Resource;
+import io.sluice.settings.value.Principal;
 import io.sluice.testing.Checkout;
 import io.sluice.testing.Seed;
 import java.net.http.HttpRequest;

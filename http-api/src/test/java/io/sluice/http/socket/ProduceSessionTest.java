@@ -3,13 +3,13 @@ package io.sluice.http.socket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.produce.Acks;
-import io.sluice.cluster.produce.IdempotentProducer;
-import io.sluice.cluster.produce.ProducerRecord;
 import io.sluice.http.socket.frame.FrameException;
 import io.sluice.http.socket.frame.ProduceFrame;
 import io.sluice.http.socket.frame.ServerFrame;
 import io.sluice.http.socket.wire.CloseCode;
+import io.sluice.node.produce.Acks;
+import io.sluice.node.produce.IdempotentProducer;
+import io.sluice.node.produce.ProducerRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.http.socket.frame.FrameFormat;
 import io.sluice.http.testing.NodeScript;
+import io.sluice.http.testing.TestSocket;
 import io.sluice.http.testing.Web;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.http.socket.frame.FrameFormat;
 import io.sluice.http.socket.frame.Frames;
+import io.sluice.http.testing.TestSocket;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

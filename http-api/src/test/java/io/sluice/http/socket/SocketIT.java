@@ -7,11 +7,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.sluice.cluster.security.Identity;
-import io.sluice.cluster.security.RefusalLog;
 import io.sluice.http.socket.frame.FrameFormat;
 import io.sluice.http.socket.frame.Frames;
 import io.sluice.http.testing.OpenCaller;
+import io.sluice.http.testing.TestSocket;
+import io.sluice.security.audit.RefusalLog;
+import io.sluice.security.identity.Identity;
 import io.sluice.testing.LogLines;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -8,12 +8,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.sluice.cluster.quota.QuotaType;
-import io.sluice.cluster.security.Principal;
 import io.sluice.http.grant.Subjects;
 import io.sluice.http.route.Subject;
 import io.sluice.http.socket.frame.FrameFormat;
+import io.sluice.http.testing.TestSocket;
 import io.sluice.http.testing.Web;
+import io.sluice.security.quota.QuotaType;
+import io.sluice.settings.value.Principal;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;

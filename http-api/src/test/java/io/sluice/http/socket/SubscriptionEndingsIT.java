@@ -4,11 +4,13 @@ package io.sluice.http.socket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sluice.cluster.security.Principal;
-import io.sluice.cluster.security.acl.Acl;
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.Resource;
+import io.sluice.http.testing.QueueNode;
+import io.sluice.http.testing.TestSocket;
 import io.sluice.http.testing.Web;
+import io.sluice.security.acl.Acl;
+import io.sluice.security.acl.Operation;
+import io.sluice.security.acl.Resource;
+import io.sluice.settings.value.Principal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;

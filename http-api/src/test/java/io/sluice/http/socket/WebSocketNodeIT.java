@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.http.socket.frame.FrameFormat;
+import io.sluice.http.testing.TestSocket;
 import io.sluice.http.testing.Web;
 import io.sluice.testing.node.StreamsMembers;
 import java.net.URI;

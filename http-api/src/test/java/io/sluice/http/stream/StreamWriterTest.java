@@ -10,7 +10,7 @@ import io.sluice.actors.subscription.Positions;
 import io.sluice.actors.subscription.StartPosition;
 import io.sluice.actors.subscription.SubscriptionEvent;
 import io.sluice.actors.subscription.SubscriptionRequest;
-import io.sluice.http.record.Encoding;
+import io.sluice.http.encoding.Encoding;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.log.batch.Record;

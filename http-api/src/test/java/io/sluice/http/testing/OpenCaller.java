@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.testing;
 
-import io.sluice.cluster.quota.QuotaType;
-import io.sluice.cluster.security.Session;
-import io.sluice.cluster.security.acl.Access;
 import io.sluice.http.route.Caller;
+import io.sluice.security.access.Access;
+import io.sluice.security.identity.Session;
+import io.sluice.security.quota.QuotaType;
 import java.net.InetAddress;
 
 /** A client without limits, for tests without a node. */

@@ -4,14 +4,14 @@ package io.sluice.http.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.http.javadsl.model.HttpRequest;
-import io.sluice.cluster.Node;
-import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.http.route.Exchange;
 import io.sluice.http.testing.OpenCaller;
+import io.sluice.node.Node;
+import io.sluice.settings.BrokerSettings;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;

@@ -3,9 +3,9 @@ package io.sluice.http.topic;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
+import io.sluice.settings.BrokerSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

@@ -6,9 +6,9 @@ import static io.sluice.kafka.access.ApiRule.Enforcement.HANDLER;
 import static io.sluice.kafka.access.ApiRule.Enforcement.NODE;
 import static io.sluice.kafka.access.ApiRule.Enforcement.OPEN;
 
-import io.sluice.cluster.Node;
 import io.sluice.kafka.api.Api;
 import io.sluice.kafka.api.ApiHandler;
+import io.sluice.node.Node;
 import java.util.List;
 
 /**

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.access;
 
-import static io.sluice.cluster.security.acl.Operation.DESCRIBE;
-import static io.sluice.cluster.security.acl.Operation.READ;
+import static io.sluice.security.acl.Operation.DESCRIBE;
+import static io.sluice.security.acl.Operation.READ;
 
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
-import io.sluice.cluster.security.acl.Access;
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.Resource;
 import io.sluice.kafka.api.TopicIds;
+import io.sluice.security.access.Access;
+import io.sluice.security.acl.Operation;
+import io.sluice.security.acl.Resource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

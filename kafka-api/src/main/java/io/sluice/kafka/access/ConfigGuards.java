@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.access;
 
-import static io.sluice.cluster.security.acl.Operation.ALTER_CONFIGS;
-import static io.sluice.cluster.security.acl.Operation.DESCRIBE_CONFIGS;
+import static io.sluice.security.acl.Operation.ALTER_CONFIGS;
+import static io.sluice.security.acl.Operation.DESCRIBE_CONFIGS;
 
-import io.sluice.cluster.Node;
-import io.sluice.cluster.security.acl.Resource;
-import io.sluice.cluster.security.acl.ResourceType;
-import io.sluice.cluster.share.DeadLetterRights;
 import io.sluice.kafka.api.ConfigResourceType;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
+import io.sluice.queues.share.DeadLetterRights;
+import io.sluice.security.acl.Resource;
+import io.sluice.security.acl.ResourceType;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

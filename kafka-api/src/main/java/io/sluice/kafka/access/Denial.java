@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.access;
 
-import io.sluice.cluster.security.acl.Access;
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.ResourceType;
 import io.sluice.log.ErrorCode;
+import io.sluice.security.access.Access;
+import io.sluice.security.acl.Operation;
+import io.sluice.security.acl.ResourceType;
 
 /** The error with which a guard answers a request or one of its items. */
 record Denial(short code, String message) {

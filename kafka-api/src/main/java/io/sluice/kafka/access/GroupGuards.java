@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.access;
 
-import static io.sluice.cluster.security.acl.Operation.CLUSTER_ACTION;
-import static io.sluice.cluster.security.acl.Operation.DELETE;
-import static io.sluice.cluster.security.acl.Operation.DESCRIBE;
-import static io.sluice.cluster.security.acl.Operation.READ;
+import static io.sluice.security.acl.Operation.CLUSTER_ACTION;
+import static io.sluice.security.acl.Operation.DELETE;
+import static io.sluice.security.acl.Operation.DESCRIBE;
+import static io.sluice.security.acl.Operation.READ;
 
-import io.sluice.cluster.security.acl.Resource;
 import io.sluice.kafka.wire.ResponseEntries;
+import io.sluice.security.acl.Resource;
 import java.util.Optional;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DeleteGroupsResponseData;

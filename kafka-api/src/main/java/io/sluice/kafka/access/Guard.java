@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.access;
 
-import io.sluice.cluster.Node;
+import io.sluice.node.Node;
 import java.util.function.BiFunction;
 import org.apache.kafka.common.protocol.ApiMessage;
 

@@ -3,9 +3,9 @@ package io.sluice.kafka.access;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.sluice.cluster.Node;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.RequestContext;
+import io.sluice.node.Node;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;

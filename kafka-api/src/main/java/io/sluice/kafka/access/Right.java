@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.access;
 
-import static io.sluice.cluster.security.acl.Operation.ALTER;
-import static io.sluice.cluster.security.acl.Operation.ALTER_CONFIGS;
-import static io.sluice.cluster.security.acl.Operation.CREATE;
-import static io.sluice.cluster.security.acl.Operation.DELETE;
-import static io.sluice.cluster.security.acl.Operation.DESCRIBE;
-import static io.sluice.cluster.security.acl.Operation.DESCRIBE_CONFIGS;
-import static io.sluice.cluster.security.acl.Operation.READ;
-import static io.sluice.cluster.security.acl.Operation.WRITE;
+import static io.sluice.security.acl.Operation.ALTER;
+import static io.sluice.security.acl.Operation.ALTER_CONFIGS;
+import static io.sluice.security.acl.Operation.CREATE;
+import static io.sluice.security.acl.Operation.DELETE;
+import static io.sluice.security.acl.Operation.DESCRIBE;
+import static io.sluice.security.acl.Operation.DESCRIBE_CONFIGS;
+import static io.sluice.security.acl.Operation.READ;
+import static io.sluice.security.acl.Operation.WRITE;
 
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.ResourceType;
+import io.sluice.security.acl.Operation;
+import io.sluice.security.acl.ResourceType;
 
 /** An operation on a type of resource, as an API needs it. */
 enum Right {

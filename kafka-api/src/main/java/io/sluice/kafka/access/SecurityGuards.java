@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.access;
 
-import static io.sluice.cluster.security.acl.Operation.ALTER;
-import static io.sluice.cluster.security.acl.Operation.ALTER_CONFIGS;
-import static io.sluice.cluster.security.acl.Operation.DESCRIBE;
-import static io.sluice.cluster.security.acl.Operation.DESCRIBE_CONFIGS;
+import static io.sluice.security.acl.Operation.ALTER;
+import static io.sluice.security.acl.Operation.ALTER_CONFIGS;
+import static io.sluice.security.acl.Operation.DESCRIBE;
+import static io.sluice.security.acl.Operation.DESCRIBE_CONFIGS;
 
 import java.util.Collections;
 import java.util.LinkedHashSet;

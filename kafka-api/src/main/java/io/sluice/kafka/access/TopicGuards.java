@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.access;
 
-import static io.sluice.cluster.security.acl.Operation.ALTER;
-import static io.sluice.cluster.security.acl.Operation.CLUSTER_ACTION;
-import static io.sluice.cluster.security.acl.Operation.CREATE;
-import static io.sluice.cluster.security.acl.Operation.DELETE;
-import static io.sluice.cluster.security.acl.Operation.DESCRIBE;
-import static io.sluice.cluster.security.acl.Operation.DESCRIBE_CONFIGS;
-import static io.sluice.cluster.security.acl.Operation.READ;
+import static io.sluice.security.acl.Operation.ALTER;
+import static io.sluice.security.acl.Operation.CLUSTER_ACTION;
+import static io.sluice.security.acl.Operation.CREATE;
+import static io.sluice.security.acl.Operation.DELETE;
+import static io.sluice.security.acl.Operation.DESCRIBE;
+import static io.sluice.security.acl.Operation.DESCRIBE_CONFIGS;
+import static io.sluice.security.acl.Operation.READ;
 
-import io.sluice.cluster.security.acl.Resource;
 import io.sluice.kafka.wire.ResponseEntries;
 import io.sluice.log.ErrorCode;
+import io.sluice.security.acl.Resource;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;

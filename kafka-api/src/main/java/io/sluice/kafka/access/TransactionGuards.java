@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.access;
 
-import static io.sluice.cluster.security.acl.Operation.ALTER;
-import static io.sluice.cluster.security.acl.Operation.CLUSTER_ACTION;
-import static io.sluice.cluster.security.acl.Operation.DESCRIBE;
-import static io.sluice.cluster.security.acl.Operation.IDEMPOTENT_WRITE;
-import static io.sluice.cluster.security.acl.Operation.READ;
-import static io.sluice.cluster.security.acl.Operation.WRITE;
+import static io.sluice.security.acl.Operation.ALTER;
+import static io.sluice.security.acl.Operation.CLUSTER_ACTION;
+import static io.sluice.security.acl.Operation.DESCRIBE;
+import static io.sluice.security.acl.Operation.IDEMPOTENT_WRITE;
+import static io.sluice.security.acl.Operation.READ;
+import static io.sluice.security.acl.Operation.WRITE;
 
-import io.sluice.cluster.security.acl.Resource;
-import io.sluice.cluster.security.acl.ResourceType;
 import io.sluice.kafka.wire.ResponseEntries;
 import io.sluice.log.ErrorCode;
+import io.sluice.security.acl.Resource;
+import io.sluice.security.acl.ResourceType;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.admin;
 
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.Controller.PartitionResult;
 import io.sluice.cluster.metadata.Controller.ReassignmentChange;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.RequestContext;
+import io.sluice.node.Node;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.admin;
 
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.Resource;
 import io.sluice.kafka.api.RequestContext;
+import io.sluice.security.acl.Operation;
+import io.sluice.security.acl.Resource;
 
 /** The operations that a client may use, as responses report them (KIP-430). */
 final class AuthorizedOperations {

@@ -1,14 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.admin;
 
-import io.sluice.cluster.Node;
-import io.sluice.cluster.config.ConfigCatalog;
 import io.sluice.cluster.config.ConfigChanges;
 import io.sluice.cluster.config.ConfigResolver;
-import io.sluice.cluster.config.ConnectionLimits;
 import io.sluice.cluster.config.IneffectiveSettings;
-import io.sluice.cluster.group.ForeignSettings;
-import io.sluice.cluster.group.GroupLags;
 import io.sluice.cluster.metadata.Controller.ConfigChange;
 import io.sluice.cluster.metadata.Controller.ConfigOp;
 import io.sluice.cluster.metadata.Controller.ConfigResult;
@@ -18,12 +13,17 @@ import io.sluice.cluster.metadata.LossReport;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.TopicNames;
-import io.sluice.cluster.notice.DamagedRanges;
-import io.sluice.cluster.notice.Notice;
-import io.sluice.cluster.retention.Holdup;
 import io.sluice.kafka.api.ConfigResourceType;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
+import io.sluice.node.group.ForeignSettings;
+import io.sluice.node.lag.GroupLags;
+import io.sluice.node.notice.DamagedRanges;
+import io.sluice.node.notice.Notice;
+import io.sluice.node.retention.Holdup;
+import io.sluice.settings.ConfigCatalog;
+import io.sluice.settings.ConnectionLimits;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -3,13 +3,13 @@ package io.sluice.kafka.admin;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.Controller.Outcome;
-import io.sluice.cluster.security.acl.Acl;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
+import io.sluice.security.acl.Acl;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

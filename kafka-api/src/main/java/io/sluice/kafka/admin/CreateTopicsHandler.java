@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.admin;
 
-import io.sluice.cluster.Node;
 import io.sluice.cluster.config.ConfigChanges;
 import io.sluice.cluster.config.ConfigResolver;
 import io.sluice.cluster.metadata.Controller.NewTopic;
@@ -13,6 +12,7 @@ import io.sluice.kafka.api.RequestContext;
 import io.sluice.kafka.api.TopicIds;
 import io.sluice.kafka.wire.ResponseEntries;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

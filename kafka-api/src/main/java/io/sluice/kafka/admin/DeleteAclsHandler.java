@@ -3,15 +3,15 @@ package io.sluice.kafka.admin;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.Controller.AclsDeleted;
 import io.sluice.cluster.metadata.Controller.Outcome;
-import io.sluice.cluster.security.acl.Acl;
-import io.sluice.cluster.security.acl.AclFilter;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
+import io.sluice.security.acl.Acl;
+import io.sluice.security.acl.AclFilter;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

@@ -1,26 +1,26 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.admin;
 
-import io.sluice.cluster.Node;
 import io.sluice.cluster.config.ConfigResolver;
-import io.sluice.cluster.config.ConfigSource;
-import io.sluice.cluster.config.ConfigType;
-import io.sluice.cluster.config.ResolvedConfig;
 import io.sluice.cluster.metadata.LossReport;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.TopicNames;
-import io.sluice.cluster.notice.DamagedRanges;
-import io.sluice.cluster.notice.Notice;
-import io.sluice.cluster.notice.Notices;
-import io.sluice.cluster.retention.DefaultRetention;
-import io.sluice.cluster.retention.Holdup;
-import io.sluice.cluster.security.acl.Access;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.ConfigResourceType;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
+import io.sluice.node.notice.DamagedRanges;
+import io.sluice.node.notice.Notice;
+import io.sluice.node.notice.Notices;
+import io.sluice.node.retention.DefaultRetention;
+import io.sluice.node.retention.Holdup;
+import io.sluice.security.access.Access;
+import io.sluice.settings.ConfigSource;
+import io.sluice.settings.ConfigType;
+import io.sluice.settings.ResolvedConfig;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;

@@ -2,13 +2,13 @@
 package io.sluice.kafka.admin;
 
 import io.sluice.actors.partition.PartitionHandle;
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;

@@ -1,9 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.admin;
 
-import io.sluice.cluster.Node;
-import io.sluice.cluster.Node.Quorum;
-import io.sluice.cluster.Node.QuorumReplica;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
 import io.sluice.cluster.metadata.TopicNames;
 import io.sluice.kafka.api.AdvertisedAddress;
@@ -12,6 +9,9 @@ import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
+import io.sluice.node.Node.Quorum;
+import io.sluice.node.Node.QuorumReplica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

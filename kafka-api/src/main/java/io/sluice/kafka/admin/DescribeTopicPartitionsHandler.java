@@ -1,18 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.admin;
 
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.TopicNames;
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.Resource;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.kafka.api.TopicIds;
 import io.sluice.kafka.wire.ResponseEntries;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
+import io.sluice.security.acl.Operation;
+import io.sluice.security.acl.Resource;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.admin;
 
-import io.sluice.cluster.Node;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.ConfigResourceType;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;

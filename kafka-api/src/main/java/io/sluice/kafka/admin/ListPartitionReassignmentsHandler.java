@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.admin;
 
-import io.sluice.cluster.Node;
 import io.sluice.cluster.leadership.ReportedReplicas;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
@@ -9,6 +8,7 @@ import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.RequestContext;
+import io.sluice.node.Node;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

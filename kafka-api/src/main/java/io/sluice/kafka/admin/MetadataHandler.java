@@ -1,16 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.admin;
 
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.TopicNames;
-import io.sluice.cluster.security.Job;
-import io.sluice.cluster.security.acl.Access;
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.Resource;
 import io.sluice.kafka.api.AdvertisedAddress;
 import io.sluice.kafka.api.AdvertisedAddress.HostPort;
 import io.sluice.kafka.api.ApiHandler;
@@ -19,6 +14,11 @@ import io.sluice.kafka.api.RequestContext;
 import io.sluice.kafka.api.TopicIds;
 import io.sluice.kafka.wire.ResponseEntries;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
+import io.sluice.security.access.Access;
+import io.sluice.security.acl.Operation;
+import io.sluice.security.acl.Resource;
+import io.sluice.security.identity.Job;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

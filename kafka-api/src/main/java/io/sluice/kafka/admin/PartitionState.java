@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.admin;
 
-import io.sluice.cluster.Node;
 import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.leadership.ReportedReplicas;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
 import java.util.List;
 import java.util.Set;
 

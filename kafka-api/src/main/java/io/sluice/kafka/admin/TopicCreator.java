@@ -2,11 +2,11 @@
 package io.sluice.kafka.admin;
 
 import io.micrometer.core.instrument.Counter;
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.Controller.NewTopic;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.RequestContext;
+import io.sluice.node.Node;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

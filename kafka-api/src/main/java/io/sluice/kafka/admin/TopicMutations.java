@@ -3,13 +3,13 @@ package io.sluice.kafka.admin;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.Controller.TopicResult;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
-import io.sluice.cluster.quota.QuotaType;
-import io.sluice.cluster.quota.Quotas;
 import io.sluice.kafka.api.RequestContext;
+import io.sluice.node.Node;
+import io.sluice.security.quota.QuotaType;
+import io.sluice.security.quota.Quotas;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

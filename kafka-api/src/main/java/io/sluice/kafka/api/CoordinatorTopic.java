@@ -3,11 +3,11 @@ package io.sluice.kafka.api;
 
 import io.sluice.actors.group.GroupPlacement;
 import io.sluice.actors.transaction.TransactionCoordinators;
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.Controller.TopicResult;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -2,7 +2,7 @@
 package io.sluice.kafka.api;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.sluice.cluster.Node;
+import io.sluice.node.Node;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
 

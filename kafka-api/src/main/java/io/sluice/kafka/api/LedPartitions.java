@@ -2,9 +2,9 @@
 package io.sluice.kafka.api;
 
 import io.sluice.actors.partition.PartitionHandle;
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
 
 /** Finds the partitions that this node leads. */
 public final class LedPartitions {

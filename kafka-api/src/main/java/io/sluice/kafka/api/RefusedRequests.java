@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.api;
 
-import io.sluice.cluster.security.UserText;
 import io.sluice.log.ErrorCode;
+import io.sluice.security.identity.UserText;
 import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Set;

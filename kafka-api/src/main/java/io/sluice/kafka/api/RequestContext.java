@@ -2,8 +2,8 @@
 package io.sluice.kafka.api;
 
 import io.netty.channel.EventLoop;
-import io.sluice.cluster.security.Session;
-import io.sluice.cluster.security.acl.Access;
+import io.sluice.security.access.Access;
+import io.sluice.security.identity.Session;
 import java.net.InetSocketAddress;
 
 /**

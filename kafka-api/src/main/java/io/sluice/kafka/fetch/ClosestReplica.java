@@ -2,9 +2,9 @@
 package io.sluice.kafka.fetch;
 
 import io.sluice.actors.partition.PartitionHandle;
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
+import io.sluice.node.Node;
 import java.util.ArrayList;
 import java.util.List;
 

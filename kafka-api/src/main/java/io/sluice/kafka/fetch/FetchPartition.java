@@ -4,10 +4,10 @@ package io.sluice.kafka.fetch;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
-import io.sluice.cluster.security.acl.Access;
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.Resource;
 import io.sluice.log.LogView.Bound;
+import io.sluice.security.access.Access;
+import io.sluice.security.acl.Operation;
+import io.sluice.security.acl.Resource;
 import java.util.UUID;
 import org.apache.kafka.common.message.FetchRequestData;
 

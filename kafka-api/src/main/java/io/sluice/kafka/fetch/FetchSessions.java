@@ -4,7 +4,7 @@ package io.sluice.kafka.fetch;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.sluice.cluster.security.Principal;
+import io.sluice.settings.value.Principal;
 import java.time.InstantSource;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

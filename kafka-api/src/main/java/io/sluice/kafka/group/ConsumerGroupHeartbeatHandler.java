@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.group;
 
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.group.GroupRequest.EpochHeartbeat;
 import io.sluice.actors.group.GroupResponse.Assigned;
 import io.sluice.actors.group.GroupType;
-import io.sluice.actors.group.PartitionSet;
 import io.sluice.actors.group.TopicRights;
-import io.sluice.cluster.security.acl.Access;
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.Resource;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.RequestContext;
+import io.sluice.security.access.Access;
+import io.sluice.security.acl.Operation;
+import io.sluice.security.acl.Resource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -3,10 +3,10 @@ package io.sluice.kafka.group;
 
 import io.sluice.actors.group.GroupRequest.DeleteShareOffsets;
 import io.sluice.actors.group.GroupResponse.ShareOffsetsDeleted;
-import io.sluice.cluster.Node;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;

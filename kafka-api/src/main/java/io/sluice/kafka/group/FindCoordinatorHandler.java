@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.group;
 
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
@@ -10,6 +9,7 @@ import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.CoordinatorTopic;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

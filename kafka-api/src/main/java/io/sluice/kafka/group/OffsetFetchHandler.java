@@ -3,9 +3,9 @@ package io.sluice.kafka.group;
 
 import io.sluice.actors.group.GroupRequest.FetchOffsets;
 import io.sluice.actors.group.GroupResponse.FetchedOffsets;
-import io.sluice.cluster.Node;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.RequestContext;
+import io.sluice.node.Node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

@@ -1,18 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.group;
 
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.group.GroupRequest;
 import io.sluice.actors.group.GroupResponse;
 import io.sluice.actors.group.GroupResponse.EpochGroupDescribed;
 import io.sluice.actors.group.GroupResponse.EpochMemberDescribed;
 import io.sluice.actors.group.GroupType;
-import io.sluice.actors.group.PartitionSet;
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.QueueCreation;
-import io.sluice.cluster.security.acl.ResourceType;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
+import io.sluice.security.acl.ResourceType;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.group;
 
-import io.sluice.actors.group.PartitionSet;
+import io.sluice.actors.PartitionSet;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import java.util.ArrayList;

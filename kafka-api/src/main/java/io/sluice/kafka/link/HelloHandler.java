@@ -2,11 +2,11 @@
 package io.sluice.kafka.link;
 
 import io.netty.buffer.ByteBuf;
-import io.sluice.cluster.Node;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.Reply;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.kafka.wire.WireReader;
+import io.sluice.node.Node;
 import java.util.Optional;
 
 /** Lets another node prove who it is, with a {@link Hello}. On a SASL listener this takes the place of a login. */

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.link;
 
-import io.sluice.cluster.Node;
 import io.sluice.kafka.api.FrameHandler;
 import io.sluice.kafka.api.Reply;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
 import java.util.List;
 
 /** Answers what another broker asks by a {@link BrokerLink}. The API is Sluice's own: clients are not told of it. */

@@ -3,11 +3,11 @@ package io.sluice.kafka.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.sluice.cluster.Node;
 import io.sluice.kafka.wire.MalformedRequestException;
 import io.sluice.kafka.wire.WireReader;
 import io.sluice.kafka.wire.WireWriter;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
 
 /**
  * What every request between brokers begins with.

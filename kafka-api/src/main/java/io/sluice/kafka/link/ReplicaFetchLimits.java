@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.link;
 
-import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.settings.BrokerSettings;
 
 /**
  * The limits of fetching between brokers.

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.offset;
 
-import io.sluice.cluster.Node;
 import io.sluice.cluster.config.TopicConfigs;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.HandlerServices;
@@ -11,6 +10,7 @@ import io.sluice.kafka.api.RequestContext;
 import io.sluice.kafka.wire.ResponseEntries;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogConfig;
+import io.sluice.node.Node;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;

@@ -2,13 +2,13 @@
 package io.sluice.kafka.producer;
 
 import io.sluice.actors.transaction.TransactionRequest;
-import io.sluice.cluster.Node;
-import io.sluice.cluster.transaction.ProducerIds;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.kafka.transaction.LocalCoordinators;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
+import io.sluice.node.transaction.ProducerIds;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.InitProducerIdRequestData;

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.quota;
 
-import io.sluice.cluster.Node;
-import io.sluice.cluster.quota.QuotaChange;
-import io.sluice.cluster.quota.QuotaEntity;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
+import io.sluice.security.quota.QuotaChange;
+import io.sluice.security.quota.QuotaEntity;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;

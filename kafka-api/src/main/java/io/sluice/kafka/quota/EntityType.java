@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.quota;
 
-import io.sluice.cluster.quota.QuotaEntity;
 import io.sluice.log.ErrorCode;
+import io.sluice.security.quota.QuotaEntity;
 import java.util.Set;
 
 /** The parts of a quota's entity, as the protocol names them. */

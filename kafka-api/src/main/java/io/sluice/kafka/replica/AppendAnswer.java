@@ -2,9 +2,6 @@
 package io.sluice.kafka.replica;
 
 import io.netty.buffer.ByteBuf;
-import io.sluice.cluster.produce.AppendOutcome;
-import io.sluice.cluster.produce.ProduceException;
-import io.sluice.cluster.produce.ProducerLookup;
 import io.sluice.kafka.link.LinkAnswer;
 import io.sluice.kafka.link.LinkRequest;
 import io.sluice.kafka.wire.WireReader;
@@ -13,6 +10,9 @@ import io.sluice.log.AppendResult;
 import io.sluice.log.AppendResult.RecordError;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogSlice;
+import io.sluice.node.produce.AppendOutcome;
+import io.sluice.node.produce.ProduceException;
+import io.sluice.node.produce.ProducerLookup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

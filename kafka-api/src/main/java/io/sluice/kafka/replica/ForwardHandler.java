@@ -3,7 +3,6 @@ package io.sluice.kafka.replica;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
-import io.sluice.cluster.Node;
 import io.sluice.kafka.api.ConnectionStates;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.Reply;
@@ -13,6 +12,7 @@ import io.sluice.kafka.link.LinkMetrics;
 import io.sluice.kafka.link.LinkRequest;
 import io.sluice.kafka.link.ReplicaFetchLimits;
 import io.sluice.kafka.wire.WireReader;
+import io.sluice.node.Node;
 import java.util.function.Function;
 
 /** Takes the appends or the calls that other brokers forward. Those brokers have checked the rights of their clients. */

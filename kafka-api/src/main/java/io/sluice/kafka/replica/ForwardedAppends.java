@@ -3,13 +3,13 @@ package io.sluice.kafka.replica;
 
 import io.netty.buffer.ByteBuf;
 import io.sluice.actors.replication.ReplicaKey;
-import io.sluice.cluster.produce.RemoteAppends.Call;
 import io.sluice.kafka.link.LinkContext;
 import io.sluice.kafka.link.LinkRequest;
 import io.sluice.kafka.link.ReplicaFetchLimits;
 import io.sluice.kafka.wire.WireReader;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.produce.RemoteAppends.Call;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -3,13 +3,13 @@ package io.sluice.kafka.replica;
 
 import io.netty.buffer.ByteBuf;
 import io.sluice.actors.BoundedExecutor;
-import io.sluice.cluster.Node;
 import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.Reply;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.kafka.link.LinkHandler;
 import io.sluice.kafka.link.ReplicaFetchLimits;
 import io.sluice.kafka.wire.MalformedRequestException;
+import io.sluice.node.Node;
 import java.util.concurrent.Executor;
 
 /** Serves the replicas of other brokers that follow those of this one. Each connection has its {@link ServedFetches}. */

@@ -2,13 +2,13 @@
 package io.sluice.kafka.replica;
 
 import io.netty.channel.EventLoop;
-import io.sluice.cluster.Node;
 import io.sluice.kafka.api.Reply;
 import io.sluice.kafka.link.LinkMetrics;
 import io.sluice.kafka.link.LinkRequest;
 import io.sluice.kafka.link.ReplicaFetchLimits;
 import io.sluice.kafka.link.ServedLink;
 import io.sluice.kafka.wire.WireReader;
+import io.sluice.node.Node;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.sasl;
 
-import io.sluice.cluster.security.Secret;
 import io.sluice.kafka.api.Response;
 import io.sluice.kafka.api.ResponseOutput;
 import io.sluice.log.ErrorCode;
+import io.sluice.settings.value.Secret;
 
 /**
  * The result of one SASL request. After a handshake of version 0 it is sent as a bare token, which can't express an error:

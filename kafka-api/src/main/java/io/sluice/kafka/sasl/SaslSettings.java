@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.sasl;
 
-import io.sluice.cluster.config.ListenerSettings;
+import io.sluice.settings.ListenerSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

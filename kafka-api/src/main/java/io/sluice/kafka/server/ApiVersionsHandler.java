@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.server;
 
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.ClusterFeature;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataLevels;
@@ -11,6 +10,7 @@ import io.sluice.kafka.api.ApiRegistry;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.kafka.sasl.SaslSession;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -2,15 +2,15 @@
 package io.sluice.kafka.server;
 
 import io.netty.buffer.ByteBuf;
-import io.sluice.cluster.config.SecurityProtocol;
-import io.sluice.cluster.net.ServerHandshake;
-import io.sluice.cluster.security.Identity;
-import io.sluice.cluster.security.Principal;
-import io.sluice.cluster.security.Session;
-import io.sluice.cluster.security.acl.Access;
 import io.sluice.kafka.api.Reply;
 import io.sluice.kafka.sasl.SaslSession;
 import io.sluice.kafka.wire.MalformedRequestException;
+import io.sluice.node.net.ServerHandshake;
+import io.sluice.security.access.Access;
+import io.sluice.security.identity.Identity;
+import io.sluice.security.identity.Session;
+import io.sluice.settings.SecurityProtocol;
+import io.sluice.settings.value.Principal;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSession;
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.server;
 
-import io.sluice.cluster.security.RefusalLog;
+import io.sluice.security.audit.RefusalLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.server;
 
-import io.sluice.cluster.quota.Quotas;
+import io.sluice.security.quota.Quotas;
 import java.util.concurrent.Semaphore;
 
 /**

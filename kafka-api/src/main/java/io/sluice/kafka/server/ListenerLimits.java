@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.server;
 
-import io.sluice.cluster.config.BrokerSettings;
+import io.sluice.settings.BrokerSettings;
 
 /**
  * The limits of all listeners of a broker together. Each has a metric and a line in the log when it is reached.

@@ -2,10 +2,10 @@
 package io.sluice.kafka.server;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.config.Listener;
-import io.sluice.cluster.net.Transport;
 import io.sluice.kafka.api.AdvertisedAddress.HostPort;
+import io.sluice.node.net.Transport;
+import io.sluice.settings.BrokerSettings;
+import io.sluice.settings.Listener;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.server;
 
-import io.sluice.cluster.Node;
-import io.sluice.cluster.config.ListenerSettings;
-import io.sluice.cluster.config.SecurityProtocol;
-import io.sluice.cluster.net.TlsEngines;
-import io.sluice.cluster.security.Security;
 import io.sluice.kafka.sasl.SaslSettings;
+import io.sluice.node.Node;
+import io.sluice.node.net.TlsEngines;
+import io.sluice.security.Security;
+import io.sluice.settings.ListenerSettings;
+import io.sluice.settings.SecurityProtocol;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.slf4j.Logger;

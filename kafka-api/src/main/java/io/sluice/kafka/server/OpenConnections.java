@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.server;
 
-import io.sluice.cluster.Node;
-import io.sluice.cluster.config.ConnectionLimits;
-import io.sluice.cluster.config.ConnectionLimits.Limit;
-import io.sluice.cluster.config.SecuritySettings;
 import io.sluice.cluster.metadata.MetadataImage;
+import io.sluice.node.Node;
+import io.sluice.settings.ConnectionLimits;
+import io.sluice.settings.ConnectionLimits.Limit;
+import io.sluice.settings.SecuritySettings;
 import java.net.InetAddress;
 import java.util.Comparator;
 import java.util.HashMap;

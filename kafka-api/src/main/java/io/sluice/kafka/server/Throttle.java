@@ -3,9 +3,9 @@ package io.sluice.kafka.server;
 
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
-import io.sluice.cluster.quota.QuotaType;
-import io.sluice.cluster.quota.Quotas;
 import io.sluice.kafka.api.RequestContext;
+import io.sluice.security.quota.QuotaType;
+import io.sluice.security.quota.Quotas;
 import java.util.concurrent.TimeUnit;
 
 /**

@@ -1,21 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.share;
 
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.group.GroupRequest;
 import io.sluice.actors.group.GroupType;
-import io.sluice.actors.group.PartitionSet;
 import io.sluice.actors.share.ShareKey;
 import io.sluice.actors.share.ShareRequest;
 import io.sluice.actors.share.ShareResponse;
-import io.sluice.cluster.Node;
-import io.sluice.cluster.group.GroupFeatures;
 import io.sluice.cluster.metadata.MetadataImage;
-import io.sluice.cluster.share.ShareConfigs;
-import io.sluice.cluster.share.ShareGroups;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.kafka.api.TopicIds;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
+import io.sluice.node.group.GroupFeatures;
+import io.sluice.queues.share.ShareConfigs;
+import io.sluice.queues.share.ShareGroups;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

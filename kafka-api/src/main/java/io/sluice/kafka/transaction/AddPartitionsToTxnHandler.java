@@ -3,7 +3,6 @@ package io.sluice.kafka.transaction;
 
 import io.sluice.actors.partition.TopicPartition;
 import io.sluice.actors.transaction.TransactionRequest;
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.HandlerServices;
@@ -11,6 +10,7 @@ import io.sluice.kafka.api.PartAnswers;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.kafka.wire.ResponseEntries;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;

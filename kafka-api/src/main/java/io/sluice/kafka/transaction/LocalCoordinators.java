@@ -3,9 +3,9 @@ package io.sluice.kafka.transaction;
 
 import io.sluice.actors.transaction.TransactionRequest;
 import io.sluice.actors.transaction.TransactionResponse;
-import io.sluice.cluster.Node;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 

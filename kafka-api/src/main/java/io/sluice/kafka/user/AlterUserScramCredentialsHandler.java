@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.user;
 
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.Controller.Outcome;
 import io.sluice.cluster.metadata.Controller.UserChange;
-import io.sluice.cluster.security.LastAdministrator;
-import io.sluice.cluster.security.ScramCredential;
-import io.sluice.cluster.security.ScramMechanism;
-import io.sluice.cluster.security.Secret;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
+import io.sluice.node.security.LastAdministrator;
+import io.sluice.security.user.ScramCredential;
+import io.sluice.security.user.ScramMechanism;
+import io.sluice.settings.value.Secret;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.user;
 
-import io.sluice.cluster.Node;
-import io.sluice.cluster.security.ScramCredential;
-import io.sluice.cluster.security.Users;
 import io.sluice.kafka.api.ApiHandler;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
+import io.sluice.security.user.ScramCredential;
+import io.sluice.security.user.Users;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

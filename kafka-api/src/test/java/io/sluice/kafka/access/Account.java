@@ -3,8 +3,8 @@ package io.sluice.kafka.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.security.acl.Permission;
 import io.sluice.kafka.testing.RawClient;
+import io.sluice.security.acl.Permission;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.access;
 
-import static io.sluice.cluster.security.acl.Operation.READ;
-import static io.sluice.cluster.security.acl.Operation.WRITE;
+import static io.sluice.security.acl.Operation.READ;
+import static io.sluice.security.acl.Operation.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,15 +10,15 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.sluice.cluster.security.acl.AclFilter;
-import io.sluice.cluster.security.acl.Coded;
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.PatternType;
-import io.sluice.cluster.security.acl.Permission;
-import io.sluice.cluster.security.acl.ResourceType;
 import io.sluice.kafka.testing.Cluster;
 import io.sluice.kafka.testing.RawClient;
 import io.sluice.log.ErrorCode;
+import io.sluice.security.acl.AclFilter;
+import io.sluice.security.acl.Coded;
+import io.sluice.security.acl.Operation;
+import io.sluice.security.acl.PatternType;
+import io.sluice.security.acl.Permission;
+import io.sluice.security.acl.ResourceType;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

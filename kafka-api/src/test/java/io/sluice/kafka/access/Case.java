@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.access;
 
-import io.sluice.cluster.security.acl.ResourceType;
+import io.sluice.security.acl.ResourceType;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.access;
 
-import static io.sluice.cluster.security.acl.Operation.ALTER;
-import static io.sluice.cluster.security.acl.Operation.ALTER_CONFIGS;
-import static io.sluice.cluster.security.acl.Operation.DESCRIBE_CONFIGS;
+import static io.sluice.security.acl.Operation.ALTER;
+import static io.sluice.security.acl.Operation.ALTER_CONFIGS;
+import static io.sluice.security.acl.Operation.DESCRIBE_CONFIGS;
 
-import io.sluice.cluster.security.acl.Coded;
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.Permission;
-import io.sluice.cluster.security.acl.ResourceType;
 import io.sluice.kafka.api.ConfigResourceType;
+import io.sluice.security.acl.Coded;
+import io.sluice.security.acl.Operation;
+import io.sluice.security.acl.Permission;
+import io.sluice.security.acl.ResourceType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.access;
 
-import static io.sluice.cluster.security.acl.Operation.DESCRIBE;
-import static io.sluice.cluster.security.acl.ResourceType.GROUP;
-import static io.sluice.cluster.security.acl.ResourceType.TOPIC;
+import static io.sluice.security.acl.Operation.DESCRIBE;
+import static io.sluice.security.acl.ResourceType.GROUP;
+import static io.sluice.security.acl.ResourceType.TOPIC;
 
 import java.util.List;
 import org.apache.kafka.common.Uuid;

@@ -1,30 +1,30 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.access;
 
-import static io.sluice.cluster.security.acl.Operation.ALTER_CONFIGS;
-import static io.sluice.cluster.security.acl.Operation.CREATE;
-import static io.sluice.cluster.security.acl.Operation.DELETE;
-import static io.sluice.cluster.security.acl.Operation.DESCRIBE;
-import static io.sluice.cluster.security.acl.Operation.WRITE;
+import static io.sluice.security.acl.Operation.ALTER_CONFIGS;
+import static io.sluice.security.acl.Operation.CREATE;
+import static io.sluice.security.acl.Operation.DELETE;
+import static io.sluice.security.acl.Operation.DESCRIBE;
+import static io.sluice.security.acl.Operation.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.sluice.cluster.config.ConfigCatalog;
-import io.sluice.cluster.security.AuditLog;
-import io.sluice.cluster.security.EngineResources;
-import io.sluice.cluster.security.Principal;
-import io.sluice.cluster.security.Session;
-import io.sluice.cluster.security.acl.Access;
-import io.sluice.cluster.security.acl.Acl;
-import io.sluice.cluster.security.acl.AclIndex;
-import io.sluice.cluster.security.acl.Authorizer;
-import io.sluice.cluster.security.acl.DeadLetterSources;
-import io.sluice.cluster.security.acl.EngineRights;
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.Resource;
 import io.sluice.kafka.api.ConfigResourceType;
 import io.sluice.kafka.api.TopicIds;
 import io.sluice.kafka.testing.FakeNode;
+import io.sluice.security.access.Access;
+import io.sluice.security.access.DeadLetterSources;
+import io.sluice.security.access.EngineRights;
+import io.sluice.security.acl.Acl;
+import io.sluice.security.acl.AclIndex;
+import io.sluice.security.acl.Authorizer;
+import io.sluice.security.acl.Operation;
+import io.sluice.security.acl.Resource;
+import io.sluice.security.audit.AuditLog;
+import io.sluice.security.engine.EngineResources;
+import io.sluice.security.identity.Session;
+import io.sluice.settings.ConfigCatalog;
+import io.sluice.settings.value.Principal;
 import java.net.InetAddress;
 import java.time.InstantSource;
 import java.util.List;

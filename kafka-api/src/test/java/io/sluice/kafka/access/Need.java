@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.access;
 
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.PatternType;
-import io.sluice.cluster.security.acl.Permission;
-import io.sluice.cluster.security.acl.ResourceType;
+import io.sluice.security.acl.Operation;
+import io.sluice.security.acl.PatternType;
+import io.sluice.security.acl.Permission;
+import io.sluice.security.acl.ResourceType;
 import org.apache.kafka.common.message.CreateAclsRequestData;
 import org.apache.kafka.common.message.CreateAclsRequestData.AclCreation;
 

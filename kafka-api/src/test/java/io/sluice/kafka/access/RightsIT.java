@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.access;
 
-import static io.sluice.cluster.security.acl.Operation.DESCRIBE;
+import static io.sluice.security.acl.Operation.DESCRIBE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.kafka.access.RightsTable.Kind;

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.access;
 
-import static io.sluice.cluster.security.acl.ResourceType.GROUP;
-import static io.sluice.cluster.security.acl.ResourceType.TOPIC;
 import static io.sluice.kafka.testing.StreamsJoins.join;
 import static io.sluice.kafka.testing.StreamsJoins.stateless;
 import static io.sluice.kafka.testing.StreamsJoins.topic;
+import static io.sluice.security.acl.ResourceType.GROUP;
+import static io.sluice.security.acl.ResourceType.TOPIC;
 
 import io.sluice.kafka.testing.StreamsJoins;
 import java.util.List;

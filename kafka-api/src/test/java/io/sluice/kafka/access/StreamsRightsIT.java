@@ -1,22 +1,22 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.access;
 
-import static io.sluice.cluster.security.acl.Operation.CREATE;
-import static io.sluice.cluster.security.acl.Operation.DESCRIBE;
-import static io.sluice.cluster.security.acl.Operation.READ;
-import static io.sluice.cluster.security.acl.ResourceType.GROUP;
-import static io.sluice.cluster.security.acl.ResourceType.TOPIC;
 import static io.sluice.kafka.testing.StreamsJoins.join;
 import static io.sluice.kafka.testing.StreamsJoins.stateful;
 import static io.sluice.kafka.testing.StreamsJoins.stateless;
 import static io.sluice.kafka.testing.StreamsJoins.topic;
+import static io.sluice.security.acl.Operation.CREATE;
+import static io.sluice.security.acl.Operation.DESCRIBE;
+import static io.sluice.security.acl.Operation.READ;
+import static io.sluice.security.acl.ResourceType.GROUP;
+import static io.sluice.security.acl.ResourceType.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sluice.cluster.security.EngineClaim;
-import io.sluice.cluster.security.EngineResources;
-import io.sluice.cluster.security.acl.Permission;
 import io.sluice.kafka.testing.Cluster;
+import io.sluice.node.security.EngineClaim;
+import io.sluice.security.acl.Permission;
+import io.sluice.security.engine.EngineResources;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.access;
 
-import static io.sluice.cluster.security.acl.Operation.CLUSTER_ACTION;
-import static io.sluice.cluster.security.acl.Operation.CREATE;
-import static io.sluice.cluster.security.acl.Operation.DELETE;
-import static io.sluice.cluster.security.acl.Operation.DESCRIBE;
-import static io.sluice.cluster.security.acl.ResourceType.TOPIC;
+import static io.sluice.security.acl.Operation.CLUSTER_ACTION;
+import static io.sluice.security.acl.Operation.CREATE;
+import static io.sluice.security.acl.Operation.DELETE;
+import static io.sluice.security.acl.Operation.DESCRIBE;
+import static io.sluice.security.acl.ResourceType.TOPIC;
 
 import io.sluice.kafka.testing.Batches;
 import java.util.List;

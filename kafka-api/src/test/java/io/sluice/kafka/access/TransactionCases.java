@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.access;
 
-import static io.sluice.cluster.security.acl.Operation.CLUSTER_ACTION;
-import static io.sluice.cluster.security.acl.Operation.DESCRIBE;
-import static io.sluice.cluster.security.acl.Operation.IDEMPOTENT_WRITE;
-import static io.sluice.cluster.security.acl.Operation.WRITE;
-import static io.sluice.cluster.security.acl.ResourceType.TOPIC;
-import static io.sluice.cluster.security.acl.ResourceType.TRANSACTIONAL_ID;
+import static io.sluice.security.acl.Operation.CLUSTER_ACTION;
+import static io.sluice.security.acl.Operation.DESCRIBE;
+import static io.sluice.security.acl.Operation.IDEMPOTENT_WRITE;
+import static io.sluice.security.acl.Operation.WRITE;
+import static io.sluice.security.acl.ResourceType.TOPIC;
+import static io.sluice.security.acl.ResourceType.TRANSACTIONAL_ID;
 
 import java.util.List;
 import org.apache.kafka.common.compress.Compression;

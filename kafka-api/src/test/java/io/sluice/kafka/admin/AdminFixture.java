@@ -2,11 +2,11 @@
 package io.sluice.kafka.admin;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.kafka.server.KafkaListener;
 import io.sluice.kafka.server.ListenerOptions;
 import io.sluice.kafka.testing.FakeNode;
 import io.sluice.kafka.testing.RawClient;
+import io.sluice.settings.BrokerSettings;
 import java.io.IOException;
 import java.util.Map;
 import java.util.stream.IntStream;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
-import io.sluice.cluster.security.RefusalLog;
 import io.sluice.kafka.testing.Cluster;
 import io.sluice.kafka.testing.RawClient;
+import io.sluice.security.audit.RefusalLog;
 import io.sluice.testing.LogLines;
 import java.io.IOException;
 import java.nio.file.Path;

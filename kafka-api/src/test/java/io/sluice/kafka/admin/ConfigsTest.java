@@ -3,10 +3,10 @@ package io.sluice.kafka.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.config.ConfigSource;
-import io.sluice.cluster.config.ConfigType;
 import io.sluice.kafka.testing.FakeNode;
 import io.sluice.log.ErrorCode;
+import io.sluice.settings.ConfigSource;
+import io.sluice.settings.ConfigType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;

@@ -3,13 +3,13 @@ package io.sluice.kafka.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.Node.Quorum;
-import io.sluice.cluster.Node.QuorumReplica;
 import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
 import io.sluice.cluster.metadata.MetadataImage.Endpoint;
 import io.sluice.kafka.testing.FakeNode;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node.Quorum;
+import io.sluice.node.Node.QuorumReplica;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

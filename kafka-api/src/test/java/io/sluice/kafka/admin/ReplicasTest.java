@@ -3,8 +3,6 @@ package io.sluice.kafka.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.Node.Quorum;
-import io.sluice.cluster.Node.QuorumReplica;
 import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.leadership.ReportedReplicas;
 import io.sluice.cluster.metadata.Controller.ReassignmentChange;
@@ -14,6 +12,8 @@ import io.sluice.cluster.metadata.MetadataImage.Reassignment;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.kafka.testing.FakeNode;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node.Quorum;
+import io.sluice.node.Node.QuorumReplica;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -3,12 +3,12 @@ package io.sluice.kafka.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.config.ConfigSource;
 import io.sluice.cluster.metadata.Controller.NewPartitions;
 import io.sluice.cluster.metadata.Controller.NewTopic;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.kafka.api.TopicIds;
 import io.sluice.log.ErrorCode;
+import io.sluice.settings.ConfigSource;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

@@ -3,7 +3,6 @@ package io.sluice.kafka.fetch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
 import io.sluice.kafka.testing.Batches;
@@ -12,6 +11,7 @@ import io.sluice.kafka.testing.FakeNode;
 import io.sluice.kafka.testing.FakePartition;
 import io.sluice.kafka.testing.RawClient;
 import io.sluice.log.ErrorCode;
+import io.sluice.settings.BrokerSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

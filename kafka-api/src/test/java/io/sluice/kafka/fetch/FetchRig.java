@@ -3,10 +3,10 @@ package io.sluice.kafka.fetch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.kafka.testing.Broker;
 import io.sluice.kafka.testing.FakePartition;
 import io.sluice.kafka.testing.RawClient;
+import io.sluice.settings.BrokerSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

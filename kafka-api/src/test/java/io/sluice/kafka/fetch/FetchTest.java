@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
-import io.sluice.cluster.security.RefusalLog;
 import io.sluice.kafka.testing.Batches;
 import io.sluice.log.ErrorCode;
+import io.sluice.security.audit.RefusalLog;
 import io.sluice.testing.LogLines;
 import java.util.List;
 import org.apache.kafka.common.message.FetchRequestData;

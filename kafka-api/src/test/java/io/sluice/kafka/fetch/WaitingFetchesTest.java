@@ -4,9 +4,9 @@ package io.sluice.kafka.fetch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.kafka.testing.Batches;
 import io.sluice.kafka.testing.RawClient;
+import io.sluice.settings.BrokerSettings;
 import java.util.Map;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.junit.jupiter.api.Test;

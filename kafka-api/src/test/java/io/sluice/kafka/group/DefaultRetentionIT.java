@@ -4,11 +4,11 @@ package io.sluice.kafka.group;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sluice.cluster.node.Calendar;
-import io.sluice.cluster.retention.Holdup;
-import io.sluice.cluster.security.acl.SinkGroups;
 import io.sluice.kafka.testing.Cluster;
+import io.sluice.node.retention.Holdup;
+import io.sluice.security.access.SinkGroups;
 import io.sluice.testing.NodeSettings;
+import io.sluice.testing.node.Calendar;
 import io.sluice.testing.node.Readiness;
 import java.io.IOException;
 import java.nio.file.Path;

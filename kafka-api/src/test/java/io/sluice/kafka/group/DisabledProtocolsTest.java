@@ -3,9 +3,9 @@ package io.sluice.kafka.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.kafka.testing.Broker;
 import io.sluice.kafka.testing.RawClient;
+import io.sluice.settings.BrokerSettings;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

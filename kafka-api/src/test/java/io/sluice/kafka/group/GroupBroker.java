@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.kafka.group;
 
-import io.sluice.cluster.SluiceNode;
 import io.sluice.kafka.testing.Cluster;
 import io.sluice.kafka.testing.RawClient;
+import io.sluice.node.SluiceNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -4,9 +4,9 @@ package io.sluice.kafka.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.kafka.api.Reply;
 import io.sluice.kafka.api.Response;
+import io.sluice.settings.BrokerSettings;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

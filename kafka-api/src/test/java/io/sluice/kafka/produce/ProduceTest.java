@@ -3,16 +3,16 @@ package io.sluice.kafka.produce;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.leadership.Leadership;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
-import io.sluice.cluster.security.RefusalLog;
 import io.sluice.kafka.testing.Batches;
 import io.sluice.kafka.testing.Broker;
 import io.sluice.kafka.testing.FakePartition;
 import io.sluice.kafka.testing.RawClient;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
+import io.sluice.security.audit.RefusalLog;
+import io.sluice.settings.BrokerSettings;
 import io.sluice.testing.LogLines;
 import java.util.List;
 import java.util.Map;

@@ -4,11 +4,11 @@ package io.sluice.kafka.producer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.cluster.metadata.Controller;
-import io.sluice.cluster.transaction.ProducerIds;
 import io.sluice.kafka.testing.Broker;
 import io.sluice.kafka.testing.FakePartition;
 import io.sluice.kafka.testing.RawClient;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.transaction.ProducerIds;
 import java.lang.reflect.Proxy;
 import java.util.HashSet;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.sluice.kafka.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.SluiceNode;
 import io.sluice.cluster.metadata.Controller.Outcome;
 import io.sluice.kafka.testing.Cluster;
+import io.sluice.node.SluiceNode;
 import io.sluice.testing.LogLines;
 import io.sluice.testing.Patience;
 import java.nio.file.Path;

@@ -6,14 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.actors.replication.ReplicaKey;
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.produce.RemoteAppends.Append;
 import io.sluice.kafka.link.ReplicaFetchLimits;
 import io.sluice.kafka.testing.Broker;
 import io.sluice.kafka.testing.FakeNode;
 import io.sluice.kafka.testing.FakePartition;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.produce.RemoteAppends.Append;
+import io.sluice.settings.BrokerSettings;
 import io.sluice.testing.Patience;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.relay.RemoteCalls.Result;
 import io.sluice.kafka.link.ReplicaFetchLimits;
 import io.sluice.kafka.testing.Broker;
 import io.sluice.kafka.testing.FakeNode;
 import io.sluice.log.ErrorCode;
+import io.sluice.settings.BrokerSettings;
 import io.sluice.testing.Patience;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.sluice.cluster.SluiceNode;
 import io.sluice.kafka.testing.Cluster;
+import io.sluice.node.SluiceNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -6,10 +6,10 @@ import static io.sluice.kafka.server.SecuredBroker.assertServed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.kafka.testing.FakeImage;
 import io.sluice.kafka.testing.FakeNode;
 import io.sluice.kafka.testing.RawClient;
+import io.sluice.settings.BrokerSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

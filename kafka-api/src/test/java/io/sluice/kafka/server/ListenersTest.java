@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.metadata.MetadataImage.BrokerInfo;
 import io.sluice.cluster.metadata.MetadataImage.Endpoint;
 import io.sluice.kafka.testing.FakeNode;
 import io.sluice.kafka.testing.RawClient;
+import io.sluice.settings.BrokerSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

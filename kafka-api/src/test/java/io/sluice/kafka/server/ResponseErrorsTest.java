@@ -3,11 +3,11 @@ package io.sluice.kafka.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.security.RefusalLog;
-import io.sluice.cluster.security.acl.Access;
 import io.sluice.kafka.api.RequestContext;
 import io.sluice.kafka.wire.ResponseEntries;
 import io.sluice.log.ErrorCode;
+import io.sluice.security.access.Access;
+import io.sluice.security.audit.RefusalLog;
 import io.sluice.testing.LogLines;
 import io.sluice.testing.node.OpenSecurity;
 import java.lang.reflect.Field;

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.netty.buffer.PooledByteBufAllocator;
-import io.sluice.cluster.security.RefusalLog;
 import io.sluice.kafka.testing.RawClient;
+import io.sluice.security.audit.RefusalLog;
 import io.sluice.testing.LogLines;
 import io.sluice.testing.TestCertificate;
 import io.sluice.testing.TokenIssuer;

@@ -4,9 +4,9 @@ package io.sluice.kafka.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sluice.cluster.SluiceNode;
 import io.sluice.kafka.testing.Cluster;
 import io.sluice.kafka.testing.RawClient;
+import io.sluice.node.SluiceNode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;

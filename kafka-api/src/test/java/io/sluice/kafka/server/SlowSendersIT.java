@@ -3,10 +3,10 @@ package io.sluice.kafka.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.kafka.testing.Batches;
 import io.sluice.kafka.testing.Broker;
 import io.sluice.kafka.testing.RawClient;
+import io.sluice.settings.BrokerSettings;
 import io.sluice.testing.Requirement;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -6,11 +6,11 @@ import static io.sluice.kafka.server.SecuredBroker.assertServed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sluice.cluster.quota.QuotaChange;
-import io.sluice.cluster.quota.QuotaEntity;
-import io.sluice.cluster.quota.QuotaType;
 import io.sluice.kafka.testing.Batches;
 import io.sluice.kafka.testing.RawClient;
+import io.sluice.security.quota.QuotaChange;
+import io.sluice.security.quota.QuotaEntity;
+import io.sluice.security.quota.QuotaType;
 import io.sluice.testing.Requirement;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -3,8 +3,8 @@ package io.sluice.kafka.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.net.Transport;
 import io.sluice.kafka.testing.Cluster;
+import io.sluice.node.net.Transport;
 import io.sluice.testing.Requirement;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -8,11 +8,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.actors.share.ShareAccess;
 import io.sluice.actors.share.ShareRequest;
-import io.sluice.actors.subscription.StoredBatches;
-import io.sluice.cluster.share.ShareGroups;
+import io.sluice.actors.subscription.engine.StoredBatches;
 import io.sluice.kafka.testing.Cluster;
 import io.sluice.log.LogView;
 import io.sluice.log.batch.Records;
+import io.sluice.queues.share.ShareGroups;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.actors.share.ShareKey;
-import io.sluice.cluster.share.ShareGroups;
 import io.sluice.kafka.api.TopicIds;
 import io.sluice.kafka.testing.Cluster;
+import io.sluice.queues.share.ShareGroups;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

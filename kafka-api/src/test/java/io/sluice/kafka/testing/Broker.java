@@ -3,11 +3,11 @@ package io.sluice.kafka.testing;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.actors.partition.TopicPartition;
-import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.kafka.server.KafkaListener;
 import io.sluice.kafka.server.ListenerLimits;
 import io.sluice.kafka.server.ListenerOptions;
+import io.sluice.settings.BrokerSettings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -53,7 +53,7 @@ class TieredNodeIT {
     void aStoreThatCannotBeUsedIsReportedWithoutATieredTopic(@TempDir Path data, @TempDir Path elsewhere)
             throws Exception {
         Path store = Files.createFile(elsewhere.resolve("a-file")).resolve("store");
-        try (LogLines log = new LogLines("io.sluice.cluster.tier");
+        try (LogLines log = new LogLines("io.sluice.node.tier");
                 Cluster cluster = new Cluster(data, 1, id -> Map.of("sluice.tier.store", store.toString()))) {
 
             cluster.startWithoutInternalTopics(1);

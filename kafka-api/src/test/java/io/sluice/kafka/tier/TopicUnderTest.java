@@ -4,11 +4,11 @@ package io.sluice.kafka.tier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sluice.cluster.SluiceNode;
 import io.sluice.kafka.testing.Cluster;
 import io.sluice.log.LogView;
 import io.sluice.log.tier.ObjectName;
 import io.sluice.log.tier.PartitionObjects;
+import io.sluice.node.SluiceNode;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,7 +2,6 @@
 package io.sluice.log.append;
 
 import io.sluice.log.LogConfig;
-import io.sluice.log.LogContext;
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.LogWriteException;
 import io.sluice.log.epoch.LeaderEpochHistory;
@@ -16,6 +15,7 @@ import io.sluice.log.recovery.Recovered;
 import io.sluice.log.recovery.Replay;
 import io.sluice.log.recovery.Truncation;
 import io.sluice.log.segment.Extent;
+import io.sluice.log.segment.LogContext;
 import io.sluice.log.segment.Segment;
 import io.sluice.log.segment.SegmentSet;
 import io.sluice.log.transaction.AbortedTransactions;
@@ -147,7 +147,7 @@ public final class LogWriter {
         return preparation;
     }
 
-    /** See {@link io.sluice.log.PartitionLog#write}. */
+    /** See {@link io.sluice.log.partition.PartitionLog#write}. */
     public void write(LogConfig config, long logStartOffset) throws IOException {
         requireIntact();
         if (pending.isEmpty()) {
@@ -477,7 +477,7 @@ public final class LogWriter {
         replay(logStartOffset);
     }
 
-    /** Continues a log without visible records at a later offset. See {@link io.sluice.log.PartitionLog#restartAt}. */
+    /** Continues a log without visible records at a later offset. See {@link io.sluice.log.partition.PartitionLog#restartAt}. */
     public void restartAt(long offset, int epochBefore) throws IOException {
         forcing.restartAt(offset);
         if (epochBefore < 0) {

@@ -82,7 +82,7 @@ public final class Preparation {
         return pending;
     }
 
-    /** See {@link io.sluice.log.PartitionLog#prepareMarker}. */
+    /** See {@link io.sluice.log.partition.PartitionLog#prepareMarker}. */
     public AppendResult prepareMarker(
             EndMarker marker, int transactionVersion, int leaderEpoch, LogConfig config, long logStartOffset)
             throws IOException {
@@ -107,7 +107,7 @@ public final class Preparation {
     }
 
     /**
-     * See {@link io.sluice.log.PartitionLog#prepare}.
+     * See {@link io.sluice.log.partition.PartitionLog#prepare}.
      *
      * @param enrolled whether a client's batches may open a transaction
      */
@@ -291,7 +291,7 @@ public final class Preparation {
         return newestMs;
     }
 
-    /** See {@link io.sluice.log.PartitionLog#beginsSegment}. */
+    /** See {@link io.sluice.log.partition.PartitionLog#beginsSegment}. */
     public boolean beginsSegment(ByteBuffer copies, LogConfig config) throws IOException {
         if (segmentBytes <= pending.bytes()) {
             return true;

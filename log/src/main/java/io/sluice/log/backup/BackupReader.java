@@ -29,7 +29,7 @@ public final class BackupReader {
         void accept(ByteBuffer batches) throws IOException;
     }
 
-    /** Where the local log continues after the tiered history: see {@link io.sluice.log.TieredLog#restartAt}. */
+    /** Where the local log continues after the tiered history: see {@link io.sluice.log.partition.TieredLog#restartAt}. */
     public record History(TierMark mark, Trailer trailer) {}
 
     private final ObjectStore store;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.backup;
 
-import io.sluice.log.LogContext;
 import io.sluice.log.file.LogFile;
+import io.sluice.log.segment.LogContext;
 import io.sluice.log.segment.Segment;
 import java.io.IOException;
 import java.nio.file.Path;

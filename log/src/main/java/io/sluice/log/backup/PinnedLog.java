@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.backup;
 
-import io.sluice.log.LogContext;
 import io.sluice.log.LogView;
 import io.sluice.log.TierMark;
 import io.sluice.log.epoch.LeaderEpochHistory;
 import io.sluice.log.segment.Extent;
 import io.sluice.log.segment.Hole;
+import io.sluice.log.segment.LogContext;
 import io.sluice.log.segment.Segment;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ public final class PinnedLog implements AutoCloseable {
         this.files = files;
     }
 
-    /** See {@link io.sluice.log.PartitionLog#pin}. */
+    /** See {@link io.sluice.log.partition.PartitionLog#pin}. */
     public static PinnedLog of(
             LogContext context,
             LogView view,

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.compaction;
 
+import io.sluice.log.AbortedBatches;
 import io.sluice.log.LogConfig;
-import io.sluice.log.LogContext;
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.LogView;
 import io.sluice.log.OffsetJumps;
@@ -12,14 +12,15 @@ import io.sluice.log.batch.CorruptBatchException;
 import io.sluice.log.batch.Decompressor;
 import io.sluice.log.batch.EndMarker;
 import io.sluice.log.batch.Record;
+import io.sluice.log.meters.CompactionStats;
 import io.sluice.log.producer.ProducerState;
 import io.sluice.log.recovery.Durability;
 import io.sluice.log.segment.Extent;
 import io.sluice.log.segment.Findings;
 import io.sluice.log.segment.HeldSegment;
+import io.sluice.log.segment.LogContext;
 import io.sluice.log.segment.Segment;
 import io.sluice.log.segment.SegmentBuilder;
-import io.sluice.log.transaction.AbortedBatches;
 import io.sluice.log.transaction.AbortedTransactions;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -2,11 +2,12 @@
 package io.sluice.log.compaction;
 
 import io.sluice.log.LogConfig;
-import io.sluice.log.LogContext;
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.SegmentSummary;
+import io.sluice.log.meters.CompactionStats;
 import io.sluice.log.recovery.Durability;
 import io.sluice.log.segment.HeldSegment;
+import io.sluice.log.segment.LogContext;
 import io.sluice.log.segment.Segment;
 import io.sluice.log.segment.SegmentSet;
 import java.io.IOException;
@@ -99,12 +100,12 @@ public final class LogCompaction {
         return new LogCompaction(context, folder, segments, lister, firstDirty);
     }
 
-    /** See {@link io.sluice.log.PartitionLog#cleanedBefore}. */
+    /** See {@link io.sluice.log.partition.PartitionLog#cleanedBefore}. */
     public long cleanedBefore() throws IOException {
         return Math.max(firstDirtyOffset, marks().cleanedBefore());
     }
 
-    /** See {@link io.sluice.log.PartitionLog#purgedBefore}. */
+    /** See {@link io.sluice.log.partition.PartitionLog#purgedBefore}. */
     public long purgedBefore() throws IOException {
         return marks().purgedBefore();
     }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.journal;
 
-import io.sluice.log.LogMeters;
 import io.sluice.log.file.LogFiles;
+import io.sluice.log.meters.LogMeters;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

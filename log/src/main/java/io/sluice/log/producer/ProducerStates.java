@@ -136,7 +136,7 @@ public final class ProducerStates {
         return verdict;
     }
 
-    /** See {@link io.sluice.log.PartitionLog#expectRetry}. */
+    /** See {@link io.sluice.log.partition.PartitionLog#expectRetry}. */
     public void expectRetry(ByteBuffer batches, int at) {
         long producerId = BatchHeader.producerId(batches, at);
         if (producerId >= 0 && get(producerId) == null) {

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.recovery;
 
-import io.sluice.log.LogContext;
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.OffsetOutOfRangeException;
 import io.sluice.log.journal.JournaledLog;
 import io.sluice.log.segment.Extent;
+import io.sluice.log.segment.LogContext;
 import io.sluice.log.segment.Segment;
 import io.sluice.log.segment.SegmentList;
 import io.sluice.log.segment.SegmentSet;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.recovery;
 
-import io.sluice.log.LogContext;
+import io.sluice.log.segment.LogContext;
 import io.sluice.log.segment.Segment;
 import java.io.IOException;
 import java.util.List;

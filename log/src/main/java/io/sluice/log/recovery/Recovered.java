@@ -18,7 +18,7 @@ import java.util.List;
  * @param epochsUnsaved their file may lack what recovery has learnt from the batches, or may not be forced
  * @param epochsExact see {@link LogFolder#writeExactEpochs}
  * @param listed what the list of segments says
- * @param mayHaveLostEnd see {@link io.sluice.log.PartitionLog#mayHaveLostEnd}
+ * @param mayHaveLostEnd see {@link io.sluice.log.partition.PartitionLog#mayHaveLostEnd}
  */
 public record Recovered(
         List<Segment> segments,

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.recovery;
 
-import io.sluice.log.LogContext;
 import io.sluice.log.epoch.LeaderEpochHistory;
 import io.sluice.log.file.LogFile;
 import io.sluice.log.file.LogFiles;
@@ -10,6 +9,7 @@ import io.sluice.log.segment.Extent;
 import io.sluice.log.segment.Findings;
 import io.sluice.log.segment.Hole;
 import io.sluice.log.segment.Inspection;
+import io.sluice.log.segment.LogContext;
 import io.sluice.log.segment.Segment;
 import io.sluice.log.segment.SegmentFiles;
 import io.sluice.log.segment.SegmentList;

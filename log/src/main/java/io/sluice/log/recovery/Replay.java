@@ -2,7 +2,6 @@
 package io.sluice.log.recovery;
 
 import io.sluice.log.Damage;
-import io.sluice.log.LogContext;
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.epoch.LeaderEpochHistory;
@@ -13,6 +12,7 @@ import io.sluice.log.producer.ProducerStates;
 import io.sluice.log.segment.Findings;
 import io.sluice.log.segment.Hole;
 import io.sluice.log.segment.Inspection;
+import io.sluice.log.segment.LogContext;
 import io.sluice.log.segment.Segment;
 import io.sluice.log.segment.SegmentFiles;
 import io.sluice.log.transaction.AbortedTransactions;

@@ -2,7 +2,6 @@
 package io.sluice.log.repair;
 
 import io.sluice.log.Damage;
-import io.sluice.log.LogContext;
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.append.LogWriter;
 import io.sluice.log.compaction.LogCompaction;
@@ -15,6 +14,7 @@ import io.sluice.log.segment.Extent;
 import io.sluice.log.segment.Findings;
 import io.sluice.log.segment.Hole;
 import io.sluice.log.segment.Inspection;
+import io.sluice.log.segment.LogContext;
 import io.sluice.log.segment.Segment;
 import io.sluice.log.segment.SegmentFiles;
 import io.sluice.log.segment.SegmentIndex;
@@ -93,7 +93,7 @@ public final class LogRepair {
         }
     }
 
-    /** See {@link io.sluice.log.PartitionLog#planCheck}. */
+    /** See {@link io.sluice.log.partition.PartitionLog#planCheck}. */
     public SegmentCheck planCheck(long offset) {
         return offset >= writer.logEndOffset()
                 ? null
@@ -105,7 +105,7 @@ public final class LogRepair {
                         generation);
     }
 
-    /** See {@link io.sluice.log.PartitionLog#recordCheck}. */
+    /** See {@link io.sluice.log.partition.PartitionLog#recordCheck}. */
     public boolean recordCheck(SegmentCheck check, long logStartOffset) throws IOException {
         Segment segment = check.segment;
         Findings findings = check.findings;
@@ -209,7 +209,7 @@ public final class LogRepair {
         }
     }
 
-    /** See {@link io.sluice.log.PartitionLog#planRepair}. */
+    /** See {@link io.sluice.log.partition.PartitionLog#planRepair}. */
     public SegmentRepair plan(long offset, SegmentedView view) throws IOException {
         cancel();
         long from = Math.max(offset, view.logStartOffset());
@@ -230,7 +230,7 @@ public final class LogRepair {
         return folder.path().resolve(DRAFT);
     }
 
-    /** See {@link io.sluice.log.PartitionLog#applyRepair}. */
+    /** See {@link io.sluice.log.partition.PartitionLog#applyRepair}. */
     public boolean apply(SegmentRepair repair, long logStartOffset, boolean compacted) throws IOException {
         if (repair != running || repair.findings == null || !isInLog(repair.segment)) {
             discard(repair);

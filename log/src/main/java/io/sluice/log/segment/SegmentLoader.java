@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.segment;
 
-import io.sluice.log.LogContext;
 import java.io.IOException;
 import java.util.function.LongToIntFunction;
 

@@ -4,7 +4,6 @@ package io.sluice.log.segment;
 import io.sluice.log.AbortedTransaction;
 import io.sluice.log.Damage;
 import io.sluice.log.DamagedRangeException;
-import io.sluice.log.LogContext;
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;

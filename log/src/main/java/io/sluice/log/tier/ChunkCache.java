@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.tier;
 
-import io.sluice.log.LogContext;
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.SegmentSummary;
 import io.sluice.log.batch.Batch;
@@ -9,6 +8,7 @@ import io.sluice.log.batch.BatchHeader;
 import io.sluice.log.file.LogFile;
 import io.sluice.log.file.LogFiles;
 import io.sluice.log.segment.Extent;
+import io.sluice.log.segment.LogContext;
 import io.sluice.log.segment.Segment;
 import io.sluice.log.segment.SegmentIndex;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.backup;
 
-import io.sluice.log.LogContext;
 import io.sluice.log.batch.Batch;
 import io.sluice.log.compaction.MemoryFiles;
+import io.sluice.log.segment.LogContext;
 import io.sluice.log.tier.Tier;
 import io.sluice.testing.store.MemoryStore;
 import java.io.IOException;

@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.log.DamagedRangeException;
 import io.sluice.log.LogCorruptException;
-import io.sluice.log.LogLimits;
 import io.sluice.log.TestConfig;
 import io.sluice.log.batch.Batch;
 import io.sluice.log.compaction.MemoryFiles;
 import io.sluice.log.file.FaultyLogFiles;
 import io.sluice.log.file.LogFiles;
 import io.sluice.log.file.NioLogFiles;
+import io.sluice.log.segment.LogLimits;
 import io.sluice.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;

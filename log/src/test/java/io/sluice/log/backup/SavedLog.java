@@ -2,9 +2,10 @@
 package io.sluice.log.backup;
 
 import io.sluice.log.LogConfig;
-import io.sluice.log.LogContext;
-import io.sluice.log.PartitionLog;
 import io.sluice.log.compaction.MemoryFiles;
+import io.sluice.log.partition.LogRestore;
+import io.sluice.log.partition.PartitionLog;
+import io.sluice.log.segment.LogContext;
 import io.sluice.log.tier.ObjectStore;
 import io.sluice.log.tier.PartitionObjects;
 import io.sluice.log.tier.Tier;

@@ -9,6 +9,7 @@ import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
 import io.sluice.log.batch.Batch;
 import io.sluice.log.file.LogFiles;
+import io.sluice.log.meters.CompactedLog;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Random;

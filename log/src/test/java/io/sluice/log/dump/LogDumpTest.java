@@ -6,15 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.LogConfig;
-import io.sluice.log.LogContext;
 import io.sluice.log.LogCorruptException;
-import io.sluice.log.PartitionLog;
 import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.batch.Compression;
 import io.sluice.log.dump.SegmentEntry.BatchEntry;
 import io.sluice.log.dump.SegmentEntry.DamageEntry;
 import io.sluice.log.epoch.LeaderEpochHistory;
 import io.sluice.log.file.NioLogFiles;
+import io.sluice.log.partition.PartitionLog;
+import io.sluice.log.segment.LogContext;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

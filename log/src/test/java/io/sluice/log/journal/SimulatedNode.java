@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.log.journal;
 
-import io.sluice.log.LogContext;
-import io.sluice.log.LogLimits;
 import io.sluice.log.LogModel;
+import io.sluice.log.segment.LogContext;
+import io.sluice.log.segment.LogLimits;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayDeque;

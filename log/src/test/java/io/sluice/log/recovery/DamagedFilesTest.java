@@ -6,15 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.Damage;
-import io.sluice.log.LogContext;
 import io.sluice.log.LogCorruptException;
-import io.sluice.log.LogLimits;
 import io.sluice.log.LogModel;
 import io.sluice.log.LogView.Bound;
-import io.sluice.log.PartitionLog;
 import io.sluice.log.TestConfig;
 import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.compaction.MemoryFiles;
+import io.sluice.log.partition.PartitionLog;
+import io.sluice.log.segment.LogContext;
+import io.sluice.log.segment.LogLimits;
 import io.sluice.log.segment.SegmentFiles;
 import io.sluice.log.segment.SegmentList;
 import java.io.IOException;

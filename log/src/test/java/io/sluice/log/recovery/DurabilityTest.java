@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.log.AppendOrigin;
-import io.sluice.log.LogContext;
-import io.sluice.log.LogLimits;
 import io.sluice.log.LogModel;
-import io.sluice.log.PartitionLog;
 import io.sluice.log.TestConfig;
 import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.compaction.MemoryFiles;
 import io.sluice.log.file.FaultyLogFiles;
+import io.sluice.log.partition.PartitionLog;
+import io.sluice.log.segment.LogContext;
+import io.sluice.log.segment.LogLimits;
 import io.sluice.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
-import io.sluice.log.LogContext;
-import io.sluice.log.PartitionLog;
 import io.sluice.log.TestConfig;
 import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.compaction.MemoryFiles;
+import io.sluice.log.partition.PartitionLog;
+import io.sluice.log.segment.LogContext;
 import io.sluice.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -3,23 +3,23 @@ package io.sluice.log.tier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.log.AbortedBatches;
 import io.sluice.log.AppendResult;
 import io.sluice.log.LogConfig;
-import io.sluice.log.LogContext;
-import io.sluice.log.LogLimits;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
 import io.sluice.log.NotCachedException;
-import io.sluice.log.PartitionLog;
 import io.sluice.log.TestConfig;
 import io.sluice.log.TierConfig;
 import io.sluice.log.TierMark;
-import io.sluice.log.TieredLog;
 import io.sluice.log.batch.Batch;
 import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.compaction.MemoryFiles;
 import io.sluice.log.file.FaultyLogFiles;
-import io.sluice.log.transaction.AbortedBatches;
+import io.sluice.log.partition.PartitionLog;
+import io.sluice.log.partition.TieredLog;
+import io.sluice.log.segment.LogContext;
+import io.sluice.log.segment.LogLimits;
 import io.sluice.testing.store.MemoryStore;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.testing;
 
-import io.sluice.cluster.produce.ProduceException;
 import io.sluice.http.record.ProduceProblems;
 import io.sluice.http.route.Problem;
+import io.sluice.node.produce.ProduceException;
 
 /** Records were refused, or not taken for so long that it was given up. */
 public final class AppendException extends RuntimeException {

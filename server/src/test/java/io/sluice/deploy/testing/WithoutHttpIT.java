@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.Controller.NewTopic;
-import io.sluice.deploy.http.ThreeBrokers;
 import io.sluice.http.record.NewRecord;
+import io.sluice.node.Node;
+import io.sluice.server.http.ThreeBrokers;
 import io.sluice.testing.Patience;
 import io.sluice.testing.ReservedPorts;
 import io.sluice.testing.node.Readiness;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.group.assignor;
 
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.group.ClusterView;
-import io.sluice.actors.group.PartitionSet;
 import java.util.List;
 
 /**

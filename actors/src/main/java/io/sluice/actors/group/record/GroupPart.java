@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.group.record;
 
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.coordinator.FieldReader;
 import io.sluice.actors.coordinator.FieldWriter;
 import io.sluice.actors.group.GroupRequest.Protocol;
 import io.sluice.actors.group.GroupType;
-import io.sluice.actors.group.PartitionSet;
 import io.sluice.actors.group.streams.StreamsProfile;
 import io.sluice.actors.group.streams.Topology;
 import java.nio.ByteBuffer;

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.group.record;
 
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.coordinator.FieldReader;
 import io.sluice.actors.coordinator.FieldWriter;
 import io.sluice.actors.group.GroupType;
-import io.sluice.actors.group.PartitionSet;
 import io.sluice.actors.group.record.GroupEvent.PartSaved;
 import io.sluice.actors.group.record.GroupPart.Current;
 import io.sluice.actors.group.record.GroupPart.GroupEpoch;

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.ToIntFunction;
 
 /** Derives the number of partitions of each internal topic from those of the source topics. */
-final class PartitionCounts {
+public final class PartitionCounts {
     private final List<Subtopology> subtopologies;
 
     /** The sources, and the repartition topics whose count the topology states. */
@@ -26,7 +26,7 @@ final class PartitionCounts {
     private final Map<String, Integer> changelogs = new HashMap<>();
 
     /** The function gives 0 for a missing topic. A missing source counts as one partition, the least that it can get. */
-    PartitionCounts(Topology topology, ToIntFunction<String> existing) {
+    public PartitionCounts(Topology topology, ToIntFunction<String> existing) {
         subtopologies = topology.subtopologies();
         for (Subtopology subtopology : subtopologies) {
             subtopology
@@ -53,16 +53,16 @@ final class PartitionCounts {
     }
 
     /** The count of a topic, or 0 if no source leads to it. A changelog that is also an input has the input's count. */
-    int of(String topic) {
+    public int of(String topic) {
         return inputs.getOrDefault(topic, changelogs.getOrDefault(topic, 0));
     }
 
-    int tasks(Subtopology subtopology) {
+    public int tasks(Subtopology subtopology) {
         return largest(subtopology.inputs(), inputs);
     }
 
     /** Describes the first two topics that need the same count and cannot have it. */
-    Optional<String> conflict() {
+    public Optional<String> conflict() {
         for (List<String> group : copartitioned()) {
             for (String topic : group) {
                 String first = group.get(0);

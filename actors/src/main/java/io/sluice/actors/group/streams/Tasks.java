@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.group.streams;
 
-import io.sluice.actors.group.PartitionSet;
+import io.sluice.actors.PartitionSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

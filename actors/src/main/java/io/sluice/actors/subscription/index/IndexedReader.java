@@ -5,6 +5,7 @@ import io.sluice.actors.partition.DataWaiter;
 import io.sluice.actors.subscription.DecodedBatch;
 import io.sluice.actors.subscription.PartitionRead;
 import io.sluice.actors.subscription.PartitionReader;
+import io.sluice.actors.subscription.ReaderSource;
 import io.sluice.actors.subscription.RecordField;
 import io.sluice.actors.subscription.RequiredValues;
 import io.sluice.actors.subscription.StartPosition;

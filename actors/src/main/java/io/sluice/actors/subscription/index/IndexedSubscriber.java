@@ -5,6 +5,7 @@ import io.sluice.actors.subscription.IndexedFilter;
 import io.sluice.actors.subscription.PartitionName;
 import io.sluice.actors.subscription.PartitionReader;
 import io.sluice.actors.subscription.Positions;
+import io.sluice.actors.subscription.ReaderSource;
 import io.sluice.actors.subscription.RecordFilter;
 import io.sluice.actors.subscription.RequiredValues;
 import java.util.HashMap;

@@ -5,6 +5,7 @@ import io.sluice.actors.partition.DataWaiter;
 import io.sluice.actors.partition.TopicPartition;
 import io.sluice.actors.subscription.PartitionRead;
 import io.sluice.actors.subscription.PartitionReader;
+import io.sluice.actors.subscription.ReaderSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.subscription.index;
 
+import io.sluice.actors.subscription.Selections;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;

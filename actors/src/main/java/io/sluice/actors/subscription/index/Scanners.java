@@ -2,6 +2,7 @@
 package io.sluice.actors.subscription.index;
 
 import io.sluice.actors.partition.TopicPartition;
+import io.sluice.actors.subscription.ReaderSource;
 import io.sluice.actors.subscription.RecordField;
 import io.sluice.actors.subscription.RecordFilter;
 import io.sluice.actors.subscription.RequiredValues;

@@ -4,6 +4,7 @@ package io.sluice.actors.subscription.index;
 import io.sluice.actors.subscription.DecodedBatch;
 import io.sluice.actors.subscription.PartitionRead;
 import io.sluice.actors.subscription.RecordField;
+import io.sluice.actors.subscription.Selections;
 import io.sluice.actors.subscription.SubscriptionMeters;
 import io.sluice.actors.subscription.index.RoutingTable.Route;
 import io.sluice.log.batch.Record;

@@ -3,8 +3,8 @@ package io.sluice.actors.group.assignor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.group.ClusterView.Topic;
-import io.sluice.actors.group.PartitionSet;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

@@ -4,11 +4,11 @@ package io.sluice.actors.group.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.coordinator.MalformedRecordException;
 import io.sluice.actors.group.Bytes;
 import io.sluice.actors.group.GroupRequest.Protocol;
 import io.sluice.actors.group.GroupType;
-import io.sluice.actors.group.PartitionSet;
 import io.sluice.actors.group.record.GroupEvent.PartSaved;
 import io.sluice.actors.group.record.GroupPart.ClassicProfile;
 import io.sluice.actors.group.record.GroupPart.Current;

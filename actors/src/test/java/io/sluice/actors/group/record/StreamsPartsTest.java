@@ -4,7 +4,7 @@ package io.sluice.actors.group.record;
 import static io.sluice.actors.group.record.GroupPartsTest.assertSame;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.actors.group.PartitionSet;
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.group.record.GroupPart.Current;
 import io.sluice.actors.group.record.GroupPart.GroupEpoch;
 import io.sluice.actors.group.record.GroupPart.Profile;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.actors.group.ClusterView;
 import io.sluice.actors.group.GroupType;
+import io.sluice.actors.group.assignor.TopologyPlan;
 import io.sluice.actors.group.streams.Topology.CopartitionGroup;
 import io.sluice.actors.group.streams.Topology.InternalTopic;
 import io.sluice.actors.group.streams.Topology.Subtopology;
@@ -19,8 +20,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Writes topologies in a short notation, and plans them. */
-final class Topologies {
-    static final int MAX_TASKS = 100_000;
+public final class Topologies {
+    public static final int MAX_TASKS = 100_000;
 
     private Topologies() {}
 
@@ -28,7 +29,7 @@ final class Topologies {
      * Each text is a subtopology, whose id is its position. Its words are {@code source}, {@code <repartitionSource}, {@code >repartitionSink} and
      * {@code +changelog}. The suffix {@code :3} states a count, and {@code a=b} copartitions inputs that were named before.
      */
-    static Topology topology(String... texts) {
+    public static Topology topology(String... texts) {
         return new Topology(
                 0,
                 IntStream.range(0, texts.length)
@@ -59,13 +60,13 @@ final class Topologies {
         return part;
     }
 
-    static Topology withChangelog(InternalTopic changelog) {
+    public static Topology withChangelog(InternalTopic changelog) {
         Topology topology = topology("a");
         topology.subtopologies().get(0).changelogs().add(changelog);
         return topology;
     }
 
-    static TopologyPlan plan(Topology topology, Map<String, Integer> partitions) {
+    public static TopologyPlan plan(Topology topology, Map<String, Integer> partitions) {
         assertThat(TopologyCheck.problem(topology, name -> false)).isEmpty();
         return TopologyPlan.of(topology, new Cluster(partitions, 0), MAX_TASKS);
     }
@@ -83,7 +84,7 @@ final class Topologies {
     }
 
     /** At another offset, all topics have other ids. */
-    record Cluster(Map<String, Integer> partitions, long offset) implements ClusterView {
+    public record Cluster(Map<String, Integer> partitions, long offset) implements ClusterView {
         @Override
         public Collection<String> topicNames() {
             return partitions.keySet();

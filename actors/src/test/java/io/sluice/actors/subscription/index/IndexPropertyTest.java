@@ -11,6 +11,7 @@ import io.sluice.actors.subscription.PartitionName;
 import io.sluice.actors.subscription.PartitionRead;
 import io.sluice.actors.subscription.RecordField;
 import io.sluice.actors.subscription.RequiredValues;
+import io.sluice.actors.subscription.SimulatedLog;
 import io.sluice.actors.subscription.SubscriptionMeters;
 import io.sluice.log.batch.Record;
 import java.nio.ByteBuffer;

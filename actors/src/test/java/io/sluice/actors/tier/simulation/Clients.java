@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.simulation.Violation;
+import io.sluice.log.AbortedBatches;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.LogCorruptException;
@@ -15,7 +16,6 @@ import io.sluice.log.OffsetOutOfRangeException;
 import io.sluice.log.batch.Batch;
 import io.sluice.log.batch.BatchBuilder;
 import io.sluice.log.batch.EndMarker;
-import io.sluice.log.transaction.AbortedBatches;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

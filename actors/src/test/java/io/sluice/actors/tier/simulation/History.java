@@ -3,11 +3,11 @@ package io.sluice.actors.tier.simulation;
 
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.actors.simulation.Violation;
+import io.sluice.log.AbortedBatches;
 import io.sluice.log.LogConfig;
 import io.sluice.log.LogView;
 import io.sluice.log.batch.Batch;
 import io.sluice.log.batch.EndMarker;
-import io.sluice.log.transaction.AbortedBatches;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

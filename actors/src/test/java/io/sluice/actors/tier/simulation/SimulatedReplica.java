@@ -18,7 +18,7 @@ import io.sluice.log.LogConfig;
 import io.sluice.log.LogSlice;
 import io.sluice.log.LogView;
 import io.sluice.log.TierMark;
-import io.sluice.log.TieredLog;
+import io.sluice.log.partition.TieredLog;
 import io.sluice.log.producer.ProducerSnapshot;
 import io.sluice.log.tier.ObjectName;
 import io.sluice.log.tier.PartitionObjects;

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.transaction.simulation;
 
-import io.sluice.actors.group.GatedGroupShard;
 import io.sluice.actors.group.GroupCoordinators;
 import io.sluice.actors.group.GroupMetrics;
 import io.sluice.actors.group.GroupRequest;
 import io.sluice.actors.group.GroupResponse;
 import io.sluice.actors.group.GroupSettings;
+import io.sluice.actors.group.coordinator.GatedGroupShard;
 import io.sluice.actors.group.core.GroupShard;
 import io.sluice.actors.group.record.GroupEvent;
 import io.sluice.actors.group.record.GroupEventFormat;

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.transaction.simulation;
 
-import io.sluice.actors.group.GatedGroupShard;
 import io.sluice.actors.group.GroupRequest;
 import io.sluice.actors.group.GroupResponse;
+import io.sluice.actors.group.coordinator.GatedGroupShard;
 import io.sluice.actors.group.record.GroupEvent;
 import io.sluice.actors.simulation.Violation;
 import io.sluice.actors.transaction.TransactionFilter;

@@ -1,11 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect;
 
-import io.sluice.cluster.Node;
-import io.sluice.cluster.backup.Restores;
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.service.Service;
-import io.sluice.cluster.service.ServiceContext;
+import io.sluice.cluster.metadata.Restores;
 import io.sluice.connect.health.ConnectorHealth;
 import io.sluice.connect.service.MirrorAges;
 import io.sluice.connect.service.PluginFolder;
@@ -17,6 +13,10 @@ import io.sluice.engine.proxy.EngineProxy;
 import io.sluice.engine.supervisor.Engine;
 import io.sluice.engine.supervisor.Timing;
 import io.sluice.http.route.Json;
+import io.sluice.node.Node;
+import io.sluice.node.Service;
+import io.sluice.node.ServiceContext;
+import io.sluice.settings.BrokerSettings;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.client;
 
+import io.sluice.mqtt.PartitionId;
 import io.sluice.mqtt.deliver.Delivery;
 import io.sluice.mqtt.deliver.DeliveryPort;
 import io.sluice.mqtt.deliver.Outgoing;
 import io.sluice.mqtt.feed.Feed;
-import io.sluice.mqtt.feed.PartitionId;
 import io.sluice.mqtt.feed.StoredMessage;
 import io.sluice.mqtt.message.Message;
 import io.sluice.mqtt.message.Reason;

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.client;
 
-import io.sluice.cluster.security.UserText;
 import io.sluice.mqtt.MqttMetrics;
 import io.sluice.mqtt.message.Message;
 import io.sluice.mqtt.message.Reason;
 import io.sluice.mqtt.route.RefusedMessages;
 import io.sluice.mqtt.state.Receipts;
+import io.sluice.security.identity.UserText;
 import java.util.BitSet;
 import java.util.List;
 import java.util.UUID;

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.client;
 
-import io.sluice.cluster.security.UserText;
 import io.sluice.mqtt.MqttMetrics;
 import io.sluice.mqtt.deliver.Delivery;
 import io.sluice.mqtt.message.Reason;
 import io.sluice.mqtt.message.TopicFilter;
 import io.sluice.mqtt.share.SharedSubscription;
 import io.sluice.mqtt.state.Subscription;
+import io.sluice.security.identity.UserText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

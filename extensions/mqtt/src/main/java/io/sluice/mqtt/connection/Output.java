@@ -6,11 +6,11 @@ import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.codec.mqtt.MqttMessage;
 import io.netty.handler.codec.mqtt.MqttMessageType;
 import io.sluice.actors.subscription.ReaderMemory;
-import io.sluice.cluster.quota.QuotaType;
 import io.sluice.mqtt.MqttMetrics;
 import io.sluice.mqtt.client.Replies;
 import io.sluice.mqtt.deliver.Outgoing;
 import io.sluice.mqtt.message.Reason;
+import io.sluice.security.quota.QuotaType;
 import java.util.List;
 
 /** Writes the packets of one connection, within the room of its socket, the node's memory and the client's quota. */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.connection;
 
-import io.sluice.cluster.security.Principal;
+import io.sluice.settings.value.Principal;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 

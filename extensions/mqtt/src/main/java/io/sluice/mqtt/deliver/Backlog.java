@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.deliver;
 
+import io.sluice.mqtt.PartitionId;
 import io.sluice.mqtt.feed.MessageLog;
-import io.sluice.mqtt.feed.PartitionId;
 import io.sluice.mqtt.feed.StoredMessage;
 import io.sluice.mqtt.state.OffsetRanges;
 import io.sluice.mqtt.state.Resumption;

@@ -3,8 +3,8 @@ package io.sluice.mqtt.deliver;
 
 import io.sluice.actors.subscription.ReaderMemory;
 import io.sluice.mqtt.MqttMetrics;
+import io.sluice.mqtt.PartitionId;
 import io.sluice.mqtt.feed.MessageLog;
-import io.sluice.mqtt.feed.PartitionId;
 import io.sluice.mqtt.feed.StoredMessage;
 import io.sluice.mqtt.route.Rights;
 import io.sluice.mqtt.share.SharedSubscription;

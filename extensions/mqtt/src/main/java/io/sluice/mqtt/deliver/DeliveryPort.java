@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.deliver;
 
-import io.sluice.mqtt.feed.PartitionId;
+import io.sluice.mqtt.PartitionId;
 import io.sluice.mqtt.message.Reason;
 
 /** The connection, as its {@link Delivery} sees it. Everything happens on the connection's thread. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.feed;
 
+import io.sluice.mqtt.PartitionId;
 import io.sluice.mqtt.feed.MessageLog.Chunk;
 import java.time.InstantSource;
 import java.util.ArrayDeque;

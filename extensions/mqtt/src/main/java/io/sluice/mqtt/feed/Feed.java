@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.feed;
 
+import io.sluice.mqtt.PartitionId;
 import io.sluice.mqtt.message.Message;
 import io.sluice.mqtt.message.TopicFilter;
 import java.util.Collection;

@@ -2,12 +2,13 @@
 package io.sluice.mqtt.feed;
 
 import io.sluice.actors.subscription.SubscriptionEvent;
-import io.sluice.cluster.security.UserText;
 import io.sluice.log.batch.Record;
+import io.sluice.mqtt.PartitionId;
 import io.sluice.mqtt.feed.Feed.Subscriber;
 import io.sluice.mqtt.message.FilterTree;
 import io.sluice.mqtt.message.TopicFilter;
 import io.sluice.mqtt.route.Routes;
+import io.sluice.security.identity.UserText;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;

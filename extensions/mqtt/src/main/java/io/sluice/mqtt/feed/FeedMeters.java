@@ -2,8 +2,8 @@
 package io.sluice.mqtt.feed;
 
 import io.sluice.actors.coordinator.CoordinatorKind;
-import io.sluice.cluster.metrics.Meters;
 import io.sluice.mqtt.route.CountedWarning;
+import io.sluice.node.metrics.Meters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.feed;
 
+import io.sluice.mqtt.PartitionId;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -16,6 +16,7 @@ import io.sluice.actors.subscription.SubscriptionRequest;
 import io.sluice.actors.subscription.Subscriptions;
 import io.sluice.actors.subscription.TopicIds;
 import io.sluice.actors.subscription.TopicSelection;
+import io.sluice.mqtt.PartitionId;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

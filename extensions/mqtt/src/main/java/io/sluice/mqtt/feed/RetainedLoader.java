@@ -3,13 +3,14 @@ package io.sluice.mqtt.feed;
 
 import io.sluice.actors.coordinator.MalformedRecordException;
 import io.sluice.actors.subscription.SubscriptionEvent;
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
-import io.sluice.cluster.service.ServiceContext;
 import io.sluice.log.batch.Record;
 import io.sluice.mqtt.MqttLimits;
+import io.sluice.mqtt.PartitionId;
 import io.sluice.mqtt.route.NodeRoutes;
 import io.sluice.mqtt.route.Routes;
+import io.sluice.node.Node;
+import io.sluice.node.ServiceContext;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;

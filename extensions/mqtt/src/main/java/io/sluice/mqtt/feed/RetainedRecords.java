@@ -5,6 +5,7 @@ import io.sluice.actors.coordinator.EventFormat;
 import io.sluice.actors.coordinator.FieldReader;
 import io.sluice.actors.coordinator.FieldWriter;
 import io.sluice.actors.coordinator.MalformedRecordException;
+import io.sluice.mqtt.PartitionId;
 import io.sluice.mqtt.feed.Checkpoint.Progress;
 import io.sluice.mqtt.message.Message;
 import io.sluice.mqtt.message.MessageProperties;

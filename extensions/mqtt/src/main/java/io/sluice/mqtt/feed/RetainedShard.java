@@ -6,6 +6,7 @@ import io.sluice.actors.coordinator.Outbox;
 import io.sluice.actors.coordinator.Shard;
 import io.sluice.actors.subscription.StartPosition;
 import io.sluice.log.ErrorCode;
+import io.sluice.mqtt.PartitionId;
 import io.sluice.mqtt.feed.Checkpoint.Progress;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,6 +2,7 @@
 package io.sluice.mqtt.feed;
 
 import io.sluice.actors.subscription.StartPosition;
+import io.sluice.mqtt.PartitionId;
 import java.time.Instant;
 import java.util.Map;
 import java.util.OptionalLong;

@@ -3,6 +3,7 @@ package io.sluice.mqtt.feed;
 
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.log.batch.Record;
+import io.sluice.mqtt.PartitionId;
 import io.sluice.mqtt.message.Message;
 import io.sluice.mqtt.route.Routes;
 import java.util.HashMap;

@@ -3,13 +3,7 @@ package io.sluice.mqtt.publish;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
-import io.sluice.cluster.produce.IdempotentProducer;
-import io.sluice.cluster.produce.KeyPartitioner;
-import io.sluice.cluster.produce.PartitionProducer;
-import io.sluice.cluster.produce.ProduceException;
-import io.sluice.cluster.service.ServiceContext;
 import io.sluice.log.ErrorCode;
 import io.sluice.mqtt.message.Message;
 import io.sluice.mqtt.message.Reason;
@@ -17,6 +11,12 @@ import io.sluice.mqtt.route.NodeRoutes;
 import io.sluice.mqtt.route.RefusedMessages;
 import io.sluice.mqtt.route.Routes;
 import io.sluice.mqtt.route.Target;
+import io.sluice.node.Node;
+import io.sluice.node.ServiceContext;
+import io.sluice.node.produce.IdempotentProducer;
+import io.sluice.node.produce.KeyPartitioner;
+import io.sluice.node.produce.PartitionProducer;
+import io.sluice.node.produce.ProduceException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.publish;
 
-import io.sluice.cluster.produce.PartitionProducer;
-import io.sluice.cluster.produce.ProduceException;
-import io.sluice.cluster.produce.ProducerRecord;
-import io.sluice.cluster.produce.ProducerStream;
+import io.sluice.node.produce.PartitionProducer;
+import io.sluice.node.produce.ProduceException;
+import io.sluice.node.produce.ProducerRecord;
+import io.sluice.node.produce.ProducerStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

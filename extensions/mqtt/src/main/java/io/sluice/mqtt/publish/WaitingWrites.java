@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.publish;
 
-import io.sluice.cluster.metrics.Meters;
-import io.sluice.cluster.produce.ProduceException;
 import io.sluice.log.ErrorCode;
 import io.sluice.mqtt.message.Reason;
+import io.sluice.node.metrics.Meters;
+import io.sluice.node.produce.ProduceException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.publish;
 
-import io.sluice.cluster.produce.ProducerRecord;
 import io.sluice.mqtt.message.Reason;
+import io.sluice.node.produce.ProducerRecord;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 

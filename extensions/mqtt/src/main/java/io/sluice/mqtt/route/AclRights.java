@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.route;
 
-import io.sluice.cluster.security.acl.Access;
-import io.sluice.cluster.security.acl.MqttPattern;
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.Resource;
 import io.sluice.mqtt.message.TopicFilter;
+import io.sluice.security.access.Access;
+import io.sluice.security.acl.MqttPattern;
+import io.sluice.security.acl.Operation;
+import io.sluice.security.acl.Resource;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.route;
 
-import io.sluice.cluster.metrics.Meters;
-import io.sluice.cluster.security.RefusalLog;
+import io.sluice.node.metrics.Meters;
+import io.sluice.security.audit.RefusalLog;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 

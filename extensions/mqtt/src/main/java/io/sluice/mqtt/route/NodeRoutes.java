@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.route;
 
-import io.sluice.cluster.Node;
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.config.InvalidConfigException;
 import io.sluice.cluster.metadata.Controller.NewTopic;
 import io.sluice.cluster.metadata.Controller.TopicResult;
 import io.sluice.cluster.metadata.MetadataImage;
-import io.sluice.cluster.produce.ProduceException;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
+import io.sluice.node.produce.ProduceException;
+import io.sluice.settings.BrokerSettings;
+import io.sluice.settings.InvalidConfigException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +49,7 @@ public final class NodeRoutes {
         });
     }
 
-    /** For {@link io.sluice.cluster.service.Service#clusterSettings}, so that bad routes are refused when they are altered. */
+    /** For {@link io.sluice.node.Service#clusterSettings}, so that bad routes are refused when they are altered. */
     public static Map<String, Function<String, Optional<String>>> clusterSettings() {
         return Map.of(SETTING, NodeRoutes::problem);
     }

@@ -3,10 +3,10 @@ package io.sluice.mqtt.route;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.sluice.cluster.produce.ProducerRecord;
 import io.sluice.log.batch.Record.Header;
 import io.sluice.mqtt.message.Message;
 import io.sluice.mqtt.message.Reason;
+import io.sluice.node.produce.ProducerRecord;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -3,8 +3,8 @@ package io.sluice.mqtt.route;
 
 import io.sluice.cluster.metadata.InternalTopics;
 import io.sluice.cluster.metadata.TopicNames;
-import io.sluice.cluster.security.UserText;
 import io.sluice.mqtt.message.TopicFilter;
+import io.sluice.security.identity.UserText;
 import java.util.Arrays;
 
 /**

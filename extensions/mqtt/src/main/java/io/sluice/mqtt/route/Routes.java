@@ -3,11 +3,11 @@ package io.sluice.mqtt.route;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.sluice.cluster.produce.ProducerRecord;
-import io.sluice.cluster.security.UserText;
 import io.sluice.log.batch.Record;
 import io.sluice.mqtt.message.Message;
 import io.sluice.mqtt.message.TopicFilter;
+import io.sluice.node.produce.ProducerRecord;
+import io.sluice.security.identity.UserText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;

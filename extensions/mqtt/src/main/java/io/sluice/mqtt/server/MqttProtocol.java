@@ -2,12 +2,12 @@
 package io.sluice.mqtt.server;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.sluice.cluster.SluiceNode;
 import io.sluice.cluster.StartupException;
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.config.ClusterSettings.HostPort;
-import io.sluice.cluster.config.SecuritySettings;
-import io.sluice.cluster.service.Protocol;
+import io.sluice.node.Protocol;
+import io.sluice.node.SluiceNode;
+import io.sluice.settings.BrokerSettings;
+import io.sluice.settings.ClusterSettings.HostPort;
+import io.sluice.settings.SecuritySettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

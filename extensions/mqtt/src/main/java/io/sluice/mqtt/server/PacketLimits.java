@@ -2,9 +2,9 @@
 package io.sluice.mqtt.server;
 
 import io.netty.channel.Channel;
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.metrics.Meters;
 import io.sluice.mqtt.MqttLimits;
+import io.sluice.node.metrics.Meters;
+import io.sluice.settings.BrokerSettings;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;

@@ -2,11 +2,11 @@
 package io.sluice.mqtt.server;
 
 import io.netty.channel.Channel;
-import io.sluice.cluster.net.ServerHandshake;
-import io.sluice.cluster.security.AuditLog;
-import io.sluice.cluster.security.Principal;
-import io.sluice.cluster.security.Session;
-import io.sluice.cluster.tls.TlsSource;
+import io.sluice.node.net.ServerHandshake;
+import io.sluice.security.audit.AuditLog;
+import io.sluice.security.identity.Session;
+import io.sluice.security.tls.TlsSource;
+import io.sluice.settings.value.Principal;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import javax.net.ssl.SSLSession;

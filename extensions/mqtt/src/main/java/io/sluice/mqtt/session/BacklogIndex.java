@@ -2,11 +2,10 @@
 package io.sluice.mqtt.session;
 
 import io.sluice.actors.coordinator.Outbox;
-import io.sluice.cluster.metadata.ByteReader;
-import io.sluice.cluster.metadata.ByteWriter;
-import io.sluice.cluster.retention.Need;
+import io.sluice.log.format.ByteReader;
+import io.sluice.log.format.ByteWriter;
+import io.sluice.mqtt.PartitionId;
 import io.sluice.mqtt.feed.MessageLog;
-import io.sluice.mqtt.feed.PartitionId;
 import io.sluice.mqtt.feed.StoredMessage;
 import io.sluice.mqtt.message.FilterTree;
 import io.sluice.mqtt.message.TopicFilter;
@@ -15,6 +14,7 @@ import io.sluice.mqtt.state.Resumption;
 import io.sluice.mqtt.state.SessionState;
 import io.sluice.mqtt.state.StateFields;
 import io.sluice.mqtt.state.Subscription;
+import io.sluice.node.retention.Need;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.session;
 
-import io.sluice.cluster.security.Session;
+import io.sluice.security.identity.Session;
 
 /**
  * Who has connected. The coordinator needs it to check the rights of a will when the connection is long gone.

@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.session;
 
-import io.sluice.cluster.metadata.ByteReader;
-import io.sluice.cluster.metadata.ByteWriter;
-import io.sluice.cluster.metadata.MetadataFormatException;
-import io.sluice.cluster.security.Identity;
-import io.sluice.cluster.security.Session;
-import io.sluice.mqtt.feed.PartitionId;
+import io.sluice.log.format.ByteReader;
+import io.sluice.log.format.ByteWriter;
+import io.sluice.log.format.MetadataFormatException;
+import io.sluice.mqtt.PartitionId;
 import io.sluice.mqtt.message.Message;
 import io.sluice.mqtt.message.MessageProperties;
 import io.sluice.mqtt.state.OffsetRanges;
 import io.sluice.mqtt.state.StateFields;
+import io.sluice.security.identity.Identity;
+import io.sluice.security.identity.Session;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Map;

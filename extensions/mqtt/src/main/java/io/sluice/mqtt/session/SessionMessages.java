@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.session;
 
-import io.sluice.cluster.metadata.ByteReader;
-import io.sluice.cluster.metadata.ByteWriter;
-import io.sluice.cluster.metadata.MetadataFormatException;
 import io.sluice.log.ErrorCode;
+import io.sluice.log.format.ByteReader;
+import io.sluice.log.format.ByteWriter;
+import io.sluice.log.format.MetadataFormatException;
 import io.sluice.mqtt.message.Reason;
 import io.sluice.mqtt.state.Resumption;
 import io.sluice.mqtt.state.StateFields;

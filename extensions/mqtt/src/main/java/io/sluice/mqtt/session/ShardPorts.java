@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.session;
 
+import io.sluice.mqtt.PartitionId;
 import io.sluice.mqtt.feed.MessageLog;
-import io.sluice.mqtt.feed.PartitionId;
 import io.sluice.mqtt.message.Message;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;

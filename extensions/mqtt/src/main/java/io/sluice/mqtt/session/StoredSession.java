@@ -2,11 +2,11 @@
 package io.sluice.mqtt.session;
 
 import io.sluice.actors.coordinator.Deadlines;
-import io.sluice.cluster.retention.Need;
-import io.sluice.cluster.security.UserText;
-import io.sluice.mqtt.feed.PartitionId;
+import io.sluice.mqtt.PartitionId;
 import io.sluice.mqtt.state.OffsetRanges;
 import io.sluice.mqtt.state.SessionState;
+import io.sluice.node.retention.Need;
+import io.sluice.security.identity.UserText;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.share;
 
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.ClusterImage;
-import io.sluice.cluster.metrics.Meters;
-import io.sluice.cluster.security.acl.Access;
-import io.sluice.cluster.service.ServiceContext;
-import io.sluice.mqtt.feed.PartitionId;
+import io.sluice.mqtt.PartitionId;
 import io.sluice.mqtt.route.NodeRoutes;
 import io.sluice.mqtt.route.Routes;
+import io.sluice.node.Node;
+import io.sluice.node.ServiceContext;
+import io.sluice.node.metrics.Meters;
+import io.sluice.security.access.Access;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.share;
 
-import io.sluice.cluster.security.acl.Access;
 import io.sluice.mqtt.message.Reason;
+import io.sluice.security.access.Access;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.state;
 
-import io.sluice.mqtt.feed.PartitionId;
+import io.sluice.mqtt.PartitionId;
 
 /**
  * A message that has a packet id, and that the client has not fully acknowledged. The message itself stays in the log.

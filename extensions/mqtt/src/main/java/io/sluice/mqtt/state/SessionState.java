@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.state;
 
-import io.sluice.mqtt.feed.PartitionId;
+import io.sluice.mqtt.PartitionId;
 import java.util.List;
 import java.util.Map;
 

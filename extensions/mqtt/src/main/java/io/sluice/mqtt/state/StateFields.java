@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.state;
 
-import io.sluice.cluster.metadata.ByteReader;
-import io.sluice.cluster.metadata.ByteWriter;
-import io.sluice.mqtt.feed.PartitionId;
+import io.sluice.log.format.ByteReader;
+import io.sluice.log.format.ByteWriter;
+import io.sluice.mqtt.PartitionId;
 import io.sluice.mqtt.message.TopicFilter;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -3,11 +3,11 @@ package io.sluice.mqtt.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.actors.subscription.SubscriptionEngine;
+import io.sluice.actors.subscription.engine.SubscriptionEngine;
 import io.sluice.mqtt.MqttLimits;
 import io.sluice.mqtt.MqttMetrics;
+import io.sluice.mqtt.PartitionId;
 import io.sluice.mqtt.feed.Feed;
-import io.sluice.mqtt.feed.PartitionId;
 import io.sluice.mqtt.message.Reason;
 import io.sluice.mqtt.message.TopicFilter;
 import io.sluice.mqtt.route.Rights;

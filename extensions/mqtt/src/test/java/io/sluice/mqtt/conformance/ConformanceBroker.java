@@ -4,12 +4,12 @@ package io.sluice.mqtt.conformance;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.sluice.cluster.config.SecuritySettings;
-import io.sluice.cluster.share.ShareGroups;
 import io.sluice.kafka.testing.Cluster;
-import io.sluice.mqtt.MqttService;
 import io.sluice.mqtt.route.RefusedMessages;
 import io.sluice.mqtt.server.MqttProtocol;
+import io.sluice.mqtt.service.MqttService;
+import io.sluice.queues.share.ShareGroups;
+import io.sluice.settings.SecuritySettings;
 import io.sluice.testing.node.TestNodes;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.actors.subscription.ReaderMemory;
-import io.sluice.cluster.config.SecuritySettings;
-import io.sluice.cluster.security.RefusalLog;
 import io.sluice.kafka.testing.Cluster;
+import io.sluice.security.audit.RefusalLog;
+import io.sluice.settings.SecuritySettings;
 import io.sluice.testing.LogLines;
 import io.sluice.testing.mqtt.RawMqtt;
 import io.sluice.testing.mqtt.Version;

@@ -8,10 +8,10 @@ import static org.apache.kafka.common.acl.AclOperation.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sluice.cluster.config.SecuritySettings;
 import io.sluice.kafka.testing.Cluster;
 import io.sluice.mqtt.session.ClientSummary;
 import io.sluice.mqtt.session.Clients;
+import io.sluice.settings.SecuritySettings;
 import io.sluice.testing.Checkout;
 import io.sluice.testing.Patience;
 import io.sluice.testing.TestCertificate;

@@ -25,7 +25,7 @@ class StatementsTest {
     @Test
     void eachStatementHasATestOrIsListedWithItsReason() throws IOException {
         Set<String> named = new TreeSet<>(names(PAGE));
-        for (String folder : List.of("server/src/test/java/io/sluice/deploy/mqtt", "extensions/mqtt/src/test/java")) {
+        for (String folder : List.of("server/src/test/java/io/sluice/server/mqtt", "extensions/mqtt/src/test/java")) {
             try (Stream<Path> files = Files.walk(Checkout.file(folder))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     named.addAll(names(file));

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.actors.subscription.SubscriptionEvent;
 import io.sluice.log.batch.Record;
+import io.sluice.mqtt.PartitionId;
 import io.sluice.mqtt.feed.Checkpoint.Progress;
 import io.sluice.mqtt.feed.Feed.Subscriber;
 import io.sluice.mqtt.message.Message;

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.actors.coordinator.Effects;
 import io.sluice.actors.subscription.StartPosition;
+import io.sluice.mqtt.PartitionId;
 import io.sluice.mqtt.feed.Checkpoint.Progress;
 import java.util.ArrayList;
 import java.util.HashMap;

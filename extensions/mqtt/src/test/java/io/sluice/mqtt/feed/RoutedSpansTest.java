@@ -5,6 +5,7 @@ import static io.sluice.mqtt.feed.Samples.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.actors.subscription.StartPosition;
+import io.sluice.mqtt.PartitionId;
 import io.sluice.mqtt.feed.Checkpoint.Progress;
 import java.util.Map;
 import java.util.OptionalLong;

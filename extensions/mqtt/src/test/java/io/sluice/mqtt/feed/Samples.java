@@ -3,6 +3,7 @@ package io.sluice.mqtt.feed;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.sluice.mqtt.PartitionId;
 import io.sluice.mqtt.message.Message;
 import io.sluice.mqtt.message.MessageProperties;
 import io.sluice.mqtt.message.TopicFilter;

@@ -4,12 +4,12 @@ package io.sluice.mqtt.publish;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.produce.PartitionProducer;
-import io.sluice.cluster.produce.ProducerRecord;
-import io.sluice.cluster.produce.ProducerStream;
 import io.sluice.mqtt.message.Message;
 import io.sluice.mqtt.message.MessageProperties;
 import io.sluice.mqtt.message.Reason;
+import io.sluice.node.produce.PartitionProducer;
+import io.sluice.node.produce.ProducerRecord;
+import io.sluice.node.produce.ProducerStream;
 import io.sluice.testing.Patience;
 import java.nio.file.Path;
 import java.time.Duration;

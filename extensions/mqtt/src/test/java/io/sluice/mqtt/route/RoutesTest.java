@@ -5,15 +5,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.config.InvalidConfigException;
-import io.sluice.cluster.produce.ProducerRecord;
 import io.sluice.log.batch.Record;
 import io.sluice.log.batch.Record.Header;
 import io.sluice.mqtt.message.Message;
 import io.sluice.mqtt.message.MessageProperties;
 import io.sluice.mqtt.message.MessageProperties.UserProperty;
 import io.sluice.mqtt.message.TopicFilter;
+import io.sluice.node.produce.ProducerRecord;
+import io.sluice.settings.BrokerSettings;
+import io.sluice.settings.InvalidConfigException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

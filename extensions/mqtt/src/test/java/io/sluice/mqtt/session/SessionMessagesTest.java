@@ -3,11 +3,9 @@ package io.sluice.mqtt.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.cluster.metadata.ByteReader;
-import io.sluice.cluster.security.Principal;
-import io.sluice.cluster.security.Session;
 import io.sluice.log.ErrorCode;
-import io.sluice.mqtt.feed.PartitionId;
+import io.sluice.log.format.ByteReader;
+import io.sluice.mqtt.PartitionId;
 import io.sluice.mqtt.message.Message;
 import io.sluice.mqtt.message.MessageProperties;
 import io.sluice.mqtt.message.Reason;
@@ -18,6 +16,8 @@ import io.sluice.mqtt.state.Receipts;
 import io.sluice.mqtt.state.Resumption;
 import io.sluice.mqtt.state.SessionState;
 import io.sluice.mqtt.state.Subscription;
+import io.sluice.security.identity.Session;
+import io.sluice.settings.value.Principal;
 import java.net.InetAddress;
 import java.util.Arrays;
 import java.util.BitSet;

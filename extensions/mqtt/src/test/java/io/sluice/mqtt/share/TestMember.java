@@ -4,9 +4,9 @@ package io.sluice.mqtt.share;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
-import io.sluice.cluster.security.acl.Access;
 import io.sluice.mqtt.message.Reason;
 import io.sluice.mqtt.message.TopicFilter;
+import io.sluice.security.access.Access;
 import io.sluice.testing.Patience;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.simulation;
 
-import io.sluice.cluster.security.Session;
 import io.sluice.mqtt.client.ClientSession;
 import io.sluice.mqtt.client.Replies;
 import io.sluice.mqtt.deliver.Outgoing;
@@ -13,6 +12,7 @@ import io.sluice.mqtt.session.Owner;
 import io.sluice.mqtt.session.SessionRequest;
 import io.sluice.mqtt.session.SessionResponse;
 import io.sluice.mqtt.session.Will;
+import io.sluice.security.identity.Session;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.HashSet;

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.mqtt.simulation;
 
-import io.sluice.actors.subscription.SubscriptionEngine;
+import io.sluice.actors.subscription.engine.SubscriptionEngine;
 import io.sluice.log.ErrorCode;
 import io.sluice.mqtt.MqttLimits;
+import io.sluice.mqtt.PartitionId;
 import io.sluice.mqtt.client.NodeParts;
 import io.sluice.mqtt.feed.Feed;
-import io.sluice.mqtt.feed.PartitionId;
 import io.sluice.mqtt.feed.StoredMessage;
 import io.sluice.mqtt.message.Message;
 import io.sluice.mqtt.message.Reason;

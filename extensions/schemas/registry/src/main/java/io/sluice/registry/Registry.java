@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry;
 
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.InternalTopic;
 import io.sluice.cluster.metadata.MetadataImage;
-import io.sluice.cluster.service.Restorable;
-import io.sluice.cluster.service.Service;
-import io.sluice.cluster.service.ServiceContext;
 import io.sluice.log.tier.ObjectStore;
+import io.sluice.node.Node;
+import io.sluice.node.Restorable;
+import io.sluice.node.Service;
+import io.sluice.node.ServiceContext;
 import io.sluice.registry.change.Changes;
 import io.sluice.registry.change.SchemasRestore;
 import io.sluice.registry.encoding.SchemaEncoding;

@@ -6,7 +6,7 @@ import io.sluice.actors.subscription.Isolation;
 import io.sluice.actors.subscription.Positions;
 import io.sluice.actors.subscription.SlowReaderPolicy;
 import io.sluice.actors.subscription.TopicSelection;
-import io.sluice.cluster.share.queue.Ack;
+import io.sluice.queues.worker.Ack;
 import java.util.List;
 import java.util.OptionalLong;
 

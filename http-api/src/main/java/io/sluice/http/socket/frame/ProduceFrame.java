@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.socket.frame;
 
-import io.sluice.cluster.produce.Acks;
-import io.sluice.cluster.produce.IdempotentProducer;
-import io.sluice.cluster.produce.ProducerRecord;
+import io.sluice.http.encoding.Side;
 import io.sluice.http.record.SchemaEncoder;
-import io.sluice.http.record.Side;
+import io.sluice.node.produce.Acks;
+import io.sluice.node.produce.IdempotentProducer;
+import io.sluice.node.produce.ProducerRecord;
 import java.util.ArrayList;
 import java.util.List;
 

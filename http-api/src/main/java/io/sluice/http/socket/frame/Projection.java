@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.http.socket.frame;
 
-import io.sluice.http.record.Encoding;
+import io.sluice.http.encoding.Encoding;
 
 /**
  * What of a record is sent, and how. Offsets always are.

@@ -3,11 +3,11 @@ package io.sluice.http.socket.frame;
 
 import akka.util.ByteString;
 import io.sluice.actors.subscription.Positions;
-import io.sluice.cluster.share.queue.Ack;
-import io.sluice.cluster.share.queue.Deliveries;
 import io.sluice.http.query.QueryEvent;
 import io.sluice.http.route.Problem;
 import io.sluice.log.batch.Record;
+import io.sluice.queues.worker.Ack;
+import io.sluice.queues.worker.Deliveries;
 import java.util.List;
 import java.util.OptionalLong;
 

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import akka.util.ByteString;
-import io.sluice.cluster.produce.ProducerRecord;
-import io.sluice.http.record.Encoding;
+import io.sluice.http.encoding.Encoding;
 import io.sluice.log.batch.Record;
+import io.sluice.node.produce.ProducerRecord;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;

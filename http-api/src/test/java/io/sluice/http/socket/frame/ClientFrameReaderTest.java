@@ -10,7 +10,7 @@ import io.sluice.actors.subscription.Positions;
 import io.sluice.actors.subscription.SlowReaderPolicy;
 import io.sluice.actors.subscription.StartPosition;
 import io.sluice.actors.subscription.TopicSelection;
-import io.sluice.http.record.Encoding;
+import io.sluice.http.encoding.Encoding;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
-import io.sluice.http.record.Encoding;
+import io.sluice.http.encoding.Encoding;
 import io.sluice.log.batch.Record;
 import java.io.IOException;
 import java.io.InputStream;

@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.sluice.cluster.produce.Acks;
-import io.sluice.cluster.produce.IdempotentProducer;
-import io.sluice.cluster.produce.ProducerRecord;
-import io.sluice.http.record.Encoding;
+import io.sluice.http.encoding.Encoding;
+import io.sluice.http.encoding.Side;
 import io.sluice.http.record.SchemaEncoder;
-import io.sluice.http.record.Side;
 import io.sluice.log.batch.Record;
+import io.sluice.node.produce.Acks;
+import io.sluice.node.produce.IdempotentProducer;
+import io.sluice.node.produce.ProducerRecord;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.Random;

@@ -26,7 +26,7 @@ final class ApiTypes {
     private static final Pattern OWN_TYPE = Pattern.compile("io\\.sluice\\.[a-z.]+[A-Z][\\w$]*");
 
     /** Only {@code SluiceBroker.broker()} leads there, which is documented as internal. */
-    private static final String INTERNAL = "io.sluice.deploy.broker.Broker";
+    private static final String INTERNAL = ".Broker";
 
     private ApiTypes() {}
 
@@ -51,7 +51,7 @@ final class ApiTypes {
         try (URLClassLoader loader = new OwnFirst(urls)) {
             while (!open.isEmpty()) {
                 Class<?> type = Class.forName(open.remove(), false, loader);
-                if (isPublic(type) && !type.getName().equals(INTERNAL) && api.add(type.getName())) {
+                if (isPublic(type) && !type.getName().endsWith(INTERNAL) && api.add(type.getName())) {
                     signatures(type)
                             .flatMap(signature -> OWN_TYPE.matcher(signature).results())
                             .map(MatchResult::group)

@@ -10,6 +10,7 @@ import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.config.Options;
 import japicmp.filter.JavaDocLikeClassFilter;
+import japicmp.filter.JavadocLikeBehaviorFilter;
 import japicmp.model.JApiClass;
 import japicmp.output.OutputFilter;
 import japicmp.output.stdout.StdoutOutputGenerator;
@@ -73,6 +74,10 @@ class JavaApiIT {
         options.setOldClassPath(before.stream().map(Path::toString).toList());
         options.setNewClassPath(now.stream().map(Path::toString).toList());
         types.forEach(type -> options.getFilters().getIncludes().add(new JavaDocLikeClassFilter(type)));
+        // This method is documented as internal.
+        options.getFilters()
+                .getExcludes()
+                .add(new JavadocLikeBehaviorFilter("io.sluice.deploy.testing.SluiceBroker#broker()"));
         List<JApiClass> compared = new JarArchiveComparator(options).compare(own(before), own(now));
         // Removes the members that are neither public nor protected.
         new OutputFilter(Options.newDefault()).filter(compared);

@@ -52,8 +52,8 @@ public final class LoadedCli {
         ClassLoader before = Thread.currentThread().getContextClassLoader();
         Thread.currentThread().setContextClassLoader(LOADER);
         try {
-            Method create = LOADER.loadClass("io.sluice.deploy.command.SluiceCommand")
-                    .getDeclaredMethod("commandLine", String.class);
+            Method create =
+                    LOADER.loadClass("io.sluice.cli.SluiceCommand").getDeclaredMethod("commandLine", String.class);
             create.setAccessible(true);
             Object line = create.invoke(null, words[0]);
             Class<?> type = line.getClass();
@@ -73,7 +73,7 @@ public final class LoadedCli {
         try {
             Path jar = SluiceProcess.launcher().getParent().resolveSibling("lib/sluice.jar");
             var loader = new URLClassLoader(new URL[] {jar.toUri().toURL()}, ClassLoader.getPlatformClassLoader());
-            loader.loadClass("io.sluice.deploy.logging.Logging")
+            loader.loadClass("io.sluice.server.logging.Logging")
                     .getMethod("off")
                     .invoke(null);
             return loader;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.group.core.epoch;
 
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.group.Bytes;
 import io.sluice.actors.group.ClusterView;
 import io.sluice.actors.group.ClusterView.Topic;
@@ -8,7 +9,6 @@ import io.sluice.actors.group.ConsumerProtocol;
 import io.sluice.actors.group.ConsumerProtocol.Subscribed;
 import io.sluice.actors.group.GroupRequest.Join;
 import io.sluice.actors.group.GroupRequest.Protocol;
-import io.sluice.actors.group.PartitionSet;
 import io.sluice.actors.group.record.GroupPart.ClassicProfile;
 import io.sluice.actors.group.record.GroupPart.Profile;
 import io.sluice.actors.group.streams.Tasks;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.group.core.epoch;
 
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.group.ConsumerProtocol;
 import io.sluice.actors.group.ConsumerProtocol.Subscribed;
 import io.sluice.actors.group.EpochSettings.MigrationPolicy;
@@ -16,7 +17,6 @@ import io.sluice.actors.group.GroupResponse.LeftMember;
 import io.sluice.actors.group.GroupResponse.Outcome;
 import io.sluice.actors.group.GroupResponse.Synced;
 import io.sluice.actors.group.GroupType;
-import io.sluice.actors.group.PartitionSet;
 import io.sluice.actors.group.record.GroupPart.Profile;
 import io.sluice.actors.group.record.GroupPart.Progress;
 import io.sluice.log.ErrorCode;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.group.core.epoch;
 
-import io.sluice.actors.group.PartitionSet;
+import io.sluice.actors.PartitionSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;

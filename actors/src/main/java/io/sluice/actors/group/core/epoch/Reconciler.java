@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.group.core.epoch;
 
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.group.GroupType;
-import io.sluice.actors.group.PartitionSet;
 import io.sluice.actors.group.record.GroupPart.Current;
 import io.sluice.actors.group.record.GroupPart.Progress;
 import io.sluice.actors.group.streams.TaskTopics;

@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.group.core.epoch;
 
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.group.ClusterView.Topic;
 import io.sluice.actors.group.GroupRequest.Protocol;
-import io.sluice.actors.group.PartitionSet;
+import io.sluice.actors.group.assignor.Endpoints;
+import io.sluice.actors.group.assignor.TopologyPlan;
 import io.sluice.actors.group.record.GroupPart.Current;
 import io.sluice.actors.group.record.GroupPart.Profile;
 import io.sluice.actors.group.record.GroupPart.ShareTopics;
-import io.sluice.actors.group.streams.Endpoints;
 import io.sluice.actors.group.streams.StreamsProfile;
 import io.sluice.actors.group.streams.Topology;
 import io.sluice.actors.group.streams.Topology.CopartitionGroup;
 import io.sluice.actors.group.streams.Topology.InternalTopic;
 import io.sluice.actors.group.streams.Topology.Subtopology;
-import io.sluice.actors.group.streams.TopologyPlan;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Map;

@@ -7,11 +7,11 @@ import static io.sluice.actors.group.core.epoch.HeartbeatChecks.require;
 
 import io.sluice.actors.group.GroupRequest.EpochHeartbeat;
 import io.sluice.actors.group.GroupRequest.StreamsHeartbeat;
+import io.sluice.actors.group.assignor.TopologyPlan;
 import io.sluice.actors.group.streams.TaskTopics;
 import io.sluice.actors.group.streams.Tasks;
 import io.sluice.actors.group.streams.Topology;
 import io.sluice.actors.group.streams.TopologyCheck;
-import io.sluice.actors.group.streams.TopologyPlan;
 import io.sluice.log.ErrorCode;
 import java.util.List;
 import java.util.Map;

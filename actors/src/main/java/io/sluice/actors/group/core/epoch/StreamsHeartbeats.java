@@ -3,13 +3,13 @@ package io.sluice.actors.group.core.epoch;
 
 import static io.sluice.actors.group.core.epoch.Heartbeats.either;
 
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.group.GroupRequest.EpochHeartbeat;
 import io.sluice.actors.group.GroupRequest.StreamsHeartbeat;
 import io.sluice.actors.group.GroupResponse.TasksAssigned;
 import io.sluice.actors.group.GroupType;
-import io.sluice.actors.group.PartitionSet;
+import io.sluice.actors.group.assignor.Endpoints;
 import io.sluice.actors.group.record.GroupPart.Profile;
-import io.sluice.actors.group.streams.Endpoints;
 import io.sluice.actors.group.streams.Status;
 import io.sluice.actors.group.streams.StreamsProfile;
 import io.sluice.actors.group.streams.TaskTopics;

@@ -1,18 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.group.core.epoch;
 
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.coordinator.Deadlines;
 import io.sluice.actors.group.ClusterView;
 import io.sluice.actors.group.ClusterView.StreamsSettings;
 import io.sluice.actors.group.ClusterView.Topic;
-import io.sluice.actors.group.PartitionSet;
+import io.sluice.actors.group.assignor.Endpoints;
+import io.sluice.actors.group.assignor.TopologyPlan;
 import io.sluice.actors.group.streams.Endpoint;
-import io.sluice.actors.group.streams.Endpoints;
 import io.sluice.actors.group.streams.Status;
 import io.sluice.actors.group.streams.TaskTopics;
 import io.sluice.actors.group.streams.Tasks;
 import io.sluice.actors.group.streams.Topology;
-import io.sluice.actors.group.streams.TopologyPlan;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.group.core.epoch;
 
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.group.ClusterView;
 import io.sluice.actors.group.ClusterView.Topic;
 import io.sluice.actors.group.GroupRequest.EpochHeartbeat;
 import io.sluice.actors.group.GroupType;
-import io.sluice.actors.group.PartitionSet;
 import io.sluice.actors.group.assignor.Assignor;
 import io.sluice.actors.group.assignor.Subscriber;
+import io.sluice.actors.group.assignor.TaskAssignor;
 import io.sluice.actors.group.record.GroupPart.GroupEpoch;
 import io.sluice.actors.group.record.GroupPart.Profile;
 import io.sluice.actors.group.record.GroupPart.TargetEpoch;
-import io.sluice.actors.group.streams.TaskAssignor;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

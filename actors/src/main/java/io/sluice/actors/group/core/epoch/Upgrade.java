@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.group.core.epoch;
 
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.group.ClusterView.Topic;
 import io.sluice.actors.group.ConsumerProtocol;
 import io.sluice.actors.group.ConsumerProtocol.Subscribed;
 import io.sluice.actors.group.EpochSettings.MigrationPolicy;
 import io.sluice.actors.group.GroupRequest.EpochHeartbeat;
 import io.sluice.actors.group.GroupType;
-import io.sluice.actors.group.PartitionSet;
 import io.sluice.actors.group.core.epoch.ClassicSide.Joiner;
 import io.sluice.actors.group.core.epoch.ClassicSide.Snapshot;
 import io.sluice.actors.group.record.GroupPart.Current;

@@ -7,6 +7,7 @@ import static io.sluice.actors.group.core.epoch.TestCoordinator.GROUP;
 import static io.sluice.actors.group.core.epoch.TestCoordinator.partitions;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.group.ClusterView.Timing;
 import io.sluice.actors.group.EpochSettings;
 import io.sluice.actors.group.EpochSettings.MigrationPolicy;
@@ -18,7 +19,6 @@ import io.sluice.actors.group.GroupResponse.Assigned;
 import io.sluice.actors.group.GroupResponse.EpochGroupDescribed;
 import io.sluice.actors.group.GroupSettings;
 import io.sluice.actors.group.GroupState;
-import io.sluice.actors.group.PartitionSet;
 import io.sluice.actors.group.record.GroupEvent;
 import io.sluice.actors.group.record.GroupEvent.PartSaved;
 import io.sluice.actors.group.record.GroupPart;

@@ -4,13 +4,13 @@ package io.sluice.actors.group.core.epoch;
 import static io.sluice.actors.group.core.epoch.Beat.beat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.coordinator.Answer;
 import io.sluice.actors.coordinator.Effects;
 import io.sluice.actors.group.GroupRequest.EpochHeartbeat;
 import io.sluice.actors.group.GroupResponse.Assigned;
 import io.sluice.actors.group.GroupResponse.EpochGroupDescribed;
 import io.sluice.actors.group.GroupResponse.EpochMemberDescribed;
-import io.sluice.actors.group.PartitionSet;
 import io.sluice.actors.group.record.GroupEvent;
 import io.sluice.actors.group.record.GroupEvent.PartSaved;
 import io.sluice.actors.group.record.GroupPart.Current;

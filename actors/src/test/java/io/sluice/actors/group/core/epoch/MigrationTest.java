@@ -8,6 +8,7 @@ import static io.sluice.actors.group.core.epoch.TestCoordinator.partitions;
 import static org.apache.kafka.clients.consumer.internals.ConsumerProtocol.serializeSubscription;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.group.Bytes;
 import io.sluice.actors.group.ConsumerProtocol;
 import io.sluice.actors.group.EpochSettings;
@@ -23,7 +24,6 @@ import io.sluice.actors.group.GroupResponse.Assigned;
 import io.sluice.actors.group.GroupResponse.EpochGroupDescribed;
 import io.sluice.actors.group.GroupResponse.Joined;
 import io.sluice.actors.group.GroupType;
-import io.sluice.actors.group.PartitionSet;
 import io.sluice.log.ErrorCode;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -7,11 +7,11 @@ import static io.sluice.actors.group.core.epoch.TestCoordinator.GROUP;
 import static io.sluice.actors.group.core.epoch.TestCoordinator.partitions;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.group.GroupRequest.DeleteOffsets;
 import io.sluice.actors.group.GroupRequest.PartitionKey;
 import io.sluice.actors.group.GroupResponse.Assigned;
 import io.sluice.actors.group.GroupType;
-import io.sluice.actors.group.PartitionSet;
 import io.sluice.actors.group.record.GroupEvent.PartSaved;
 import io.sluice.actors.group.record.PartKey;
 import io.sluice.actors.group.record.PartKey.Kind;

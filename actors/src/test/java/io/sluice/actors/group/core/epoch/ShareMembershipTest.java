@@ -7,6 +7,7 @@ import static io.sluice.actors.group.core.epoch.TestCoordinator.GROUP;
 import static io.sluice.actors.group.core.epoch.TestCoordinator.partitions;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.group.GroupRequest.AlterShareOffsets;
 import io.sluice.actors.group.GroupRequest.DeleteGroup;
 import io.sluice.actors.group.GroupRequest.DeleteShareOffsets;
@@ -15,7 +16,6 @@ import io.sluice.actors.group.GroupRequest.PartitionKey;
 import io.sluice.actors.group.GroupResponse.Assigned;
 import io.sluice.actors.group.GroupResponse.Committed;
 import io.sluice.actors.group.GroupSettings;
-import io.sluice.actors.group.PartitionSet;
 import io.sluice.log.ErrorCode;
 import java.util.List;
 import java.util.Map;

@@ -3,6 +3,7 @@ package io.sluice.actors.group.core.epoch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.actors.PartitionSet;
 import io.sluice.actors.coordinator.Answer;
 import io.sluice.actors.coordinator.Deadlines;
 import io.sluice.actors.coordinator.Effects;
@@ -27,7 +28,6 @@ import io.sluice.actors.group.GroupResponse.TasksAssigned;
 import io.sluice.actors.group.GroupSettings;
 import io.sluice.actors.group.GroupState;
 import io.sluice.actors.group.GroupType;
-import io.sluice.actors.group.PartitionSet;
 import io.sluice.actors.group.core.GroupShard;
 import io.sluice.actors.group.record.GroupEvent;
 import io.sluice.actors.group.record.GroupRecords;

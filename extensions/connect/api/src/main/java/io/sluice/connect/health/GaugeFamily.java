@@ -3,7 +3,7 @@ package io.sluice.connect.health;
 
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
-import io.sluice.cluster.service.ServiceContext;
+import io.sluice.node.ServiceContext;
 import java.util.Map;
 
 /** Gauges of one name whose tags come and go. A series that stays is never missing from a scrape. */

@@ -3,11 +3,11 @@ package io.sluice.connect.route;
 
 import akka.util.ByteString;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.sluice.cluster.Node;
 import io.sluice.engine.proxy.EngineProxy.Answer;
 import io.sluice.http.route.Json;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
+import io.sluice.node.Node;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;

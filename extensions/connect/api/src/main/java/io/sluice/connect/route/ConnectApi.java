@@ -2,7 +2,6 @@
 package io.sluice.connect.route;
 
 import akka.http.javadsl.model.HttpMethods;
-import io.sluice.cluster.security.acl.Operation;
 import io.sluice.connect.ConnectService;
 import io.sluice.connect.overview.Overview;
 import io.sluice.http.route.Endpoint;
@@ -10,6 +9,7 @@ import io.sluice.http.route.Right;
 import io.sluice.http.route.Routes;
 import io.sluice.http.service.HttpApi;
 import io.sluice.http.service.HttpServices;
+import io.sluice.security.acl.Operation;
 import java.util.ArrayList;
 import java.util.List;
 

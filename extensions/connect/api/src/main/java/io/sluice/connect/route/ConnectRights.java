@@ -1,10 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.route;
 
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.security.EngineResources;
-import io.sluice.cluster.security.Security;
-import io.sluice.cluster.security.acl.Operation;
 import io.sluice.engine.proxy.ConnectorGuard;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Exchange;
@@ -12,6 +8,10 @@ import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemException;
 import io.sluice.http.route.ProblemKind;
 import io.sluice.http.route.Right;
+import io.sluice.security.Security;
+import io.sluice.security.acl.Operation;
+import io.sluice.security.engine.EngineResources;
+import io.sluice.settings.BrokerSettings;
 import java.util.Optional;
 import java.util.function.Consumer;
 

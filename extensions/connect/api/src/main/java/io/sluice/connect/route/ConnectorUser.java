@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.route;
 
-import io.sluice.cluster.security.Principal;
-import io.sluice.cluster.security.Security;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
+import io.sluice.security.Security;
+import io.sluice.settings.value.Principal;
 
 /**
  * The user whose rights a connector has. ALTER on the cluster already lets a client set anybody's password and ACLs, so

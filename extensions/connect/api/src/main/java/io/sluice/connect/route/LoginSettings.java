@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.route;
 
-import io.sluice.cluster.config.ConfigKey;
-import io.sluice.cluster.security.EngineResources;
 import io.sluice.engine.secret.SecretCipher;
 import io.sluice.engine.secret.SecretSyntax;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
+import io.sluice.security.engine.EngineResources;
+import io.sluice.settings.ConfigKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

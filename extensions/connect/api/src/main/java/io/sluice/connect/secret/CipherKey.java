@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.secret;
 
-import io.sluice.cluster.security.Security;
+import io.sluice.security.Security;
 
 /** The key with which the node encrypts the secrets of connectors, and its worker decrypts them. */
 public final class CipherKey {

@@ -2,7 +2,7 @@
 package io.sluice.connect.secret;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.sluice.cluster.config.ConfigKey;
+import io.sluice.settings.ConfigKey;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.service;
 
-import io.sluice.cluster.security.EngineResources;
+import io.sluice.security.engine.EngineResources;
 import java.util.Map;
 
 /**

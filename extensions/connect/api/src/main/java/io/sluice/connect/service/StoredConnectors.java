@@ -2,14 +2,14 @@
 package io.sluice.connect.service;
 
 import io.sluice.actors.subscription.SubscriptionEvent;
-import io.sluice.cluster.Node;
-import io.sluice.cluster.security.EngineResources;
-import io.sluice.cluster.security.acl.SinkGroups;
-import io.sluice.cluster.service.Service;
-import io.sluice.cluster.service.ServiceContext;
 import io.sluice.engine.node.TopicFollower;
 import io.sluice.http.route.Problem;
 import io.sluice.http.route.ProblemKind;
+import io.sluice.node.Node;
+import io.sluice.node.Service;
+import io.sluice.node.ServiceContext;
+import io.sluice.security.access.SinkGroups;
+import io.sluice.security.engine.EngineResources;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

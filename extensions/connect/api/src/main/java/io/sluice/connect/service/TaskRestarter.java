@@ -5,12 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import akka.http.javadsl.model.HttpRequest;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.sluice.cluster.Node;
-import io.sluice.cluster.security.EngineResources;
-import io.sluice.cluster.security.UserText;
-import io.sluice.cluster.service.ServiceContext;
 import io.sluice.connect.service.RestartSchedule.Job;
 import io.sluice.engine.proxy.EngineProxy;
+import io.sluice.node.Node;
+import io.sluice.node.ServiceContext;
+import io.sluice.security.engine.EngineResources;
+import io.sluice.security.identity.UserText;
 import java.net.URLEncoder;
 import java.time.InstantSource;
 import java.util.HashSet;

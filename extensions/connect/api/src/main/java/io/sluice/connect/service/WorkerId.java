@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.service;
 
-import io.sluice.cluster.Node;
 import io.sluice.engine.node.EngineSetup;
+import io.sluice.node.Node;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;

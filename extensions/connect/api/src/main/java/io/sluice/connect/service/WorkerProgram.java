@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.connect.service;
 
-import io.sluice.cluster.Node;
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.config.SecuritySettings;
-import io.sluice.cluster.security.DerivedLogin;
-import io.sluice.cluster.security.EngineResources;
 import io.sluice.connect.secret.CipherKey;
 import io.sluice.engine.node.EngineSetup;
 import io.sluice.engine.supervisor.EngineProgram;
+import io.sluice.node.Node;
+import io.sluice.security.engine.DerivedLogin;
+import io.sluice.security.engine.EngineResources;
+import io.sluice.settings.BrokerSettings;
+import io.sluice.settings.SecuritySettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

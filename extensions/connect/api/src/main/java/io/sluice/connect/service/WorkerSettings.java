@@ -3,10 +3,10 @@ package io.sluice.connect.service;
 
 import static java.util.Map.entry;
 
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.config.ConfigKey;
-import io.sluice.cluster.config.InvalidConfigException;
-import io.sluice.cluster.security.EngineResources;
+import io.sluice.security.engine.EngineResources;
+import io.sluice.settings.BrokerSettings;
+import io.sluice.settings.ConfigKey;
+import io.sluice.settings.InvalidConfigException;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;

@@ -4,9 +4,9 @@ package io.sluice.connect.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.config.ConfigKey;
-import io.sluice.cluster.config.SettingsSource;
+import io.sluice.settings.BrokerSettings;
+import io.sluice.settings.ConfigKey;
+import io.sluice.settings.SettingsSource;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

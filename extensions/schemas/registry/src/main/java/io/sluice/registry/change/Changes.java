@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.change;
 
-import io.sluice.cluster.Node;
 import io.sluice.cluster.membership.RelayMeters;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.relay.RelayLimits;
 import io.sluice.cluster.relay.RelayLink;
 import io.sluice.cluster.relay.RequestRelay;
-import io.sluice.cluster.service.ServiceContext;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
+import io.sluice.node.ServiceContext;
 import io.sluice.registry.store.ImageFollower;
 import io.sluice.registry.store.RegistryLimits;
 import io.sluice.registry.store.SchemasTopic;

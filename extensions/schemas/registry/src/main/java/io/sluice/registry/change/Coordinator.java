@@ -4,15 +4,15 @@ package io.sluice.registry.change;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sluice.actors.partition.PartitionHandle;
-import io.sluice.cluster.Node;
-import io.sluice.cluster.backup.Restores;
-import io.sluice.cluster.service.ServiceContext;
+import io.sluice.cluster.metadata.Restores;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.AppendResult;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogView;
 import io.sluice.log.OffsetJumps;
 import io.sluice.log.batch.BatchBuilder;
+import io.sluice.node.Node;
+import io.sluice.node.ServiceContext;
 import io.sluice.registry.store.ImageFollower;
 import io.sluice.registry.store.RegistryImage;
 import io.sluice.registry.store.RegistryLimits;

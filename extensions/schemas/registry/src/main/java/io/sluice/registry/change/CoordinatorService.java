@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.change;
 
-import io.sluice.cluster.metadata.ByteReader;
-import io.sluice.cluster.metadata.ByteWriter;
 import io.sluice.cluster.relay.RelayedService;
 import io.sluice.log.ErrorCode;
+import io.sluice.log.format.ByteReader;
+import io.sluice.log.format.ByteWriter;
 import io.sluice.registry.store.SchemasTopic;
 import io.sluice.registry.subject.RegistryError;
 import io.sluice.registry.subject.RegistryException;

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.change;
 
-import io.sluice.cluster.Node;
-import io.sluice.cluster.backup.Restores;
 import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.metadata.RestoreSource;
-import io.sluice.cluster.service.ServiceContext;
+import io.sluice.cluster.metadata.Restores;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogCorruptException;
 import io.sluice.log.tier.ObjectStore;
+import io.sluice.node.Node;
+import io.sluice.node.ServiceContext;
 import io.sluice.registry.store.ImageFollower;
 import io.sluice.registry.store.SavedSchemas;
 import io.sluice.registry.store.SchemasTopic;

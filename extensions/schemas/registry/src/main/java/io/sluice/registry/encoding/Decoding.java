@@ -2,8 +2,8 @@
 package io.sluice.registry.encoding;
 
 import io.sluice.actors.subscription.RecordDecoder;
-import io.sluice.http.record.DecodedHeaders;
-import io.sluice.http.record.Side;
+import io.sluice.http.encoding.DecodedHeaders;
+import io.sluice.http.encoding.Side;
 import io.sluice.log.batch.Record;
 import io.sluice.schemas.SchemaException;
 import io.sluice.schemas.lookup.RegisteredSchema;

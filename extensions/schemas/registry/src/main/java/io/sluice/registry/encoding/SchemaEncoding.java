@@ -2,13 +2,13 @@
 package io.sluice.registry.encoding;
 
 import io.sluice.actors.subscription.RecordDecoder;
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
-import io.sluice.cluster.service.ServiceContext;
+import io.sluice.http.encoding.Side;
 import io.sluice.http.record.SchemaCodec;
 import io.sluice.http.record.SchemaEncoder;
-import io.sluice.http.record.Side;
 import io.sluice.log.batch.Record;
+import io.sluice.node.Node;
+import io.sluice.node.ServiceContext;
 import io.sluice.registry.store.NodeSchemas;
 import io.sluice.registry.store.SchemaOrigin;
 import io.sluice.schemas.SchemaLimits;

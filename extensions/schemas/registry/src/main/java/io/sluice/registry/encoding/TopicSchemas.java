@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.encoding;
 
-import io.sluice.http.record.Side;
+import io.sluice.http.encoding.Side;
 import io.sluice.registry.store.NodeSchemas;
 import io.sluice.registry.subject.NamingStrategy;
 import io.sluice.schemas.Codec;

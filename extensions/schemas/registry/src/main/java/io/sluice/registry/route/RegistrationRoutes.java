@@ -4,8 +4,6 @@ package io.sluice.registry.route;
 import static akka.http.javadsl.model.HttpMethods.POST;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.JsonBody;
 import io.sluice.http.route.Problem;
@@ -19,6 +17,8 @@ import io.sluice.registry.subject.RegistryException;
 import io.sluice.registry.subject.SubjectConfig;
 import io.sluice.schemas.Json;
 import io.sluice.schemas.lookup.SchemaSource;
+import io.sluice.security.acl.Operation;
+import io.sluice.security.acl.Resource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -4,7 +4,6 @@ package io.sluice.registry.route;
 import static akka.http.javadsl.model.HttpMethods.GET;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.sluice.cluster.security.acl.Operation;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.Json;
@@ -16,6 +15,7 @@ import io.sluice.http.route.Routes;
 import io.sluice.registry.store.Version;
 import io.sluice.registry.subject.RegistryError;
 import io.sluice.schemas.lookup.SchemaId;
+import io.sluice.security.acl.Operation;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;

@@ -6,8 +6,6 @@ import static akka.http.javadsl.model.HttpMethods.GET;
 import static akka.http.javadsl.model.HttpMethods.PUT;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.Right;
@@ -17,6 +15,8 @@ import io.sluice.registry.store.Setting;
 import io.sluice.registry.subject.Level;
 import io.sluice.registry.subject.RegistryError;
 import io.sluice.registry.subject.SubjectConfig;
+import io.sluice.security.acl.Operation;
+import io.sluice.security.acl.Resource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -5,9 +5,9 @@ import static akka.http.javadsl.model.HttpMethods.GET;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.sluice.cluster.Node;
 import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.Routes;
+import io.sluice.node.Node;
 import io.sluice.registry.store.RegistryImage;
 import io.sluice.registry.store.SchemasTopic;
 import io.sluice.registry.store.Setting;

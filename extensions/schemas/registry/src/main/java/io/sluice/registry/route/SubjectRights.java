@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.route;
 
-import io.sluice.cluster.security.acl.Operation;
-import io.sluice.cluster.security.acl.Resource;
 import io.sluice.http.route.Caller;
 import io.sluice.http.route.Right;
 import io.sluice.registry.store.RegistryImage;
 import io.sluice.registry.store.Version;
+import io.sluice.security.acl.Operation;
+import io.sluice.security.acl.Resource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;

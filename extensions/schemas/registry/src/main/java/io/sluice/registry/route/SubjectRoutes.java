@@ -4,12 +4,12 @@ package io.sluice.registry.route;
 import static akka.http.javadsl.model.HttpMethods.DELETE;
 import static akka.http.javadsl.model.HttpMethods.GET;
 
-import io.sluice.cluster.security.acl.Operation;
 import io.sluice.http.route.Endpoint;
 import io.sluice.http.route.Right;
 import io.sluice.http.route.Routes;
 import io.sluice.registry.change.Change;
 import io.sluice.registry.store.Version;
+import io.sluice.security.acl.Operation;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 

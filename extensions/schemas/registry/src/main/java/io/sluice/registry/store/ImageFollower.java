@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.store;
 
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
-import io.sluice.cluster.metrics.Meters;
-import io.sluice.cluster.service.ServiceContext;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Node;
+import io.sluice.node.ServiceContext;
+import io.sluice.node.metrics.Meters;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

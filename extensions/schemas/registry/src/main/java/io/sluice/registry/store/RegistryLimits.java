@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.store;
 
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.metrics.Meters;
+import io.sluice.node.metrics.Meters;
 import io.sluice.registry.subject.RegistryError;
 import io.sluice.schemas.SchemaLimits;
+import io.sluice.settings.BrokerSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.store;
 
-import io.sluice.cluster.metadata.ByteReader;
-import io.sluice.cluster.metadata.ByteWriter;
 import io.sluice.log.LogCorruptException;
+import io.sluice.log.format.ByteReader;
+import io.sluice.log.format.ByteWriter;
 import io.sluice.log.format.CheckedFormat;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@
 package io.sluice.registry.store;
 
 import io.sluice.actors.partition.PartitionHandle;
-import io.sluice.cluster.Node;
-import io.sluice.cluster.service.ServiceContext;
 import io.sluice.log.tier.ObjectStore;
 import io.sluice.log.tier.Tier;
+import io.sluice.node.Node;
+import io.sluice.node.ServiceContext;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.registry.subject;
 
-import io.sluice.cluster.security.UserText;
+import io.sluice.security.identity.UserText;
 import java.util.Locale;
 import java.util.stream.Stream;
 

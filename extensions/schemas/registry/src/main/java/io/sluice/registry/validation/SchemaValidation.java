@@ -2,11 +2,11 @@
 package io.sluice.registry.validation;
 
 import io.sluice.actors.partition.AppendValidator;
-import io.sluice.cluster.Node;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
-import io.sluice.cluster.metrics.Meters;
-import io.sluice.cluster.service.ServiceContext;
-import io.sluice.cluster.service.TopicValidation;
+import io.sluice.node.Node;
+import io.sluice.node.ServiceContext;
+import io.sluice.node.TopicValidation;
+import io.sluice.node.metrics.Meters;
 import io.sluice.registry.store.NodeSchemas;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.client.SluiceClient;
-import io.sluice.cluster.Node;
 import io.sluice.kafka.testing.Cluster;
+import io.sluice.node.Node;
 import io.sluice.schemas.Json;
 import io.sluice.testing.Patience;
 import java.io.IOException;

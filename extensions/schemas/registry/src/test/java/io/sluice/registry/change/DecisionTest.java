@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.sluice.cluster.config.BrokerSettings;
-import io.sluice.cluster.metrics.Meters;
+import io.sluice.node.metrics.Meters;
 import io.sluice.registry.store.RegistryImage;
 import io.sluice.registry.store.RegistryLimits;
 import io.sluice.registry.store.SavedSchemas;
@@ -19,6 +18,7 @@ import io.sluice.schemas.Json;
 import io.sluice.schemas.lookup.Reference;
 import io.sluice.schemas.lookup.SchemaSource;
 import io.sluice.schemas.lookup.SchemaType;
+import io.sluice.settings.BrokerSettings;
 import io.sluice.testing.Seed;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.actors.partition.AppendValidator;
-import io.sluice.cluster.NodeOptions;
-import io.sluice.cluster.config.BrokerSettings;
 import io.sluice.cluster.membership.Peers;
-import io.sluice.cluster.service.ServiceContext;
 import io.sluice.log.AppendResult.Rejected;
+import io.sluice.node.NodeOptions;
+import io.sluice.node.ServiceContext;
 import io.sluice.registry.store.ImageFollower;
 import io.sluice.registry.store.NodeSchemas;
 import io.sluice.registry.store.RegistryLimits;
+import io.sluice.settings.BrokerSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;

@@ -1,0 +1,3 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/** {@code sluice sql}. */
+package io.sluice.cli.sql;

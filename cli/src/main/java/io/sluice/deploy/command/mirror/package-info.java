@@ -1,3 +1,0 @@
-/* SPDX-License-Identifier: Apache-2.0 */
-/** {@code sluice mirror}. MirrorMaker's connectors copy the records; these commands copy the rest, and tell when applications can switch. */
-package io.sluice.deploy.command.mirror;

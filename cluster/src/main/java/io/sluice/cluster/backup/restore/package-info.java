@@ -1,3 +1,0 @@
-/* SPDX-License-Identifier: Apache-2.0 */
-/** Restores a lost cluster from a whole backup, or from its tiered topics. */
-package io.sluice.cluster.backup.restore;

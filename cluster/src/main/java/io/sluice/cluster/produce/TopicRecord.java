@@ -1,5 +1,0 @@
-/* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.cluster.produce;
-
-/** A record of a request that writes to several topics. */
-public record TopicRecord(String topic, ProducerRecord record) {}

@@ -1,5 +1,0 @@
-/* SPDX-License-Identifier: Apache-2.0 */
-package io.sluice.cluster.security;
-
-/** Ends the grants of a subject that were issued before it; see {@link Revocations}. */
-public record Revocation(SubjectId subject, long sequence, long atMs) {}

@@ -1,3 +1,0 @@
-/* SPDX-License-Identifier: Apache-2.0 */
-/** Authorization for all protocols, with Kafka's access control lists (ACLs). Start at {@link io.sluice.cluster.security.acl.Access}. */
-package io.sluice.cluster.security.acl;

@@ -1,3 +1,0 @@
-/* SPDX-License-Identifier: Apache-2.0 */
-/** Which ports of a node use TLS, which are open without authentication, and the limits of the cluster port. */
-package io.sluice.cluster.security.port;

@@ -1,3 +1,0 @@
-/* SPDX-License-Identifier: Apache-2.0 */
-/** Connects share partitions to the cluster: their settings from the metadata, and the relays for consumers, stored state and dead letters. */
-package io.sluice.cluster.share;

@@ -1,3 +1,0 @@
-/* SPDX-License-Identifier: Apache-2.0 */
-/** Connects transaction coordinators and partitions across nodes: requests, enrolments, markers and producer ids. */
-package io.sluice.cluster.transaction;

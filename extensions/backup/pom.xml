@@ -1,0 +1,54 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.sluice</groupId>
+    <artifactId>sluice</artifactId>
+    <version>0.1.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>sluice-backup</artifactId>
+  <name>Sluice backups</name>
+  <description>Backups, restores, and their routes</description>
+
+  <properties>
+    <sluice.test.fixture>node</sluice.test.fixture>
+    <sluice.test.cluster>cluster</sluice.test.cluster>
+    <sluice.test.listeners>kafka</sluice.test.listeners>
+    <sluice.test.stores>store</sluice.test.stores>
+    <sluice.test.web>web</sluice.test.web>
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-http-api</artifactId></dependency>
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-kafka-api</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>edges</id>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <bannedDependencies>
+                  <message>Backups use the node, not Kafka's protocol (docs/internals/architecture.md, section 2)</message>
+                  <excludes>
+                    <exclude>org.apache.kafka:*:*:*:compile</exclude>
+                    <exclude>io.sluice:sluice-kafka-api:*:*:compile</exclude>
+                  </excludes>
+                </bannedDependencies>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

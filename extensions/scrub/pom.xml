@@ -1,0 +1,23 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.sluice</groupId>
+    <artifactId>sluice</artifactId>
+    <version>0.1.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>sluice-scrub</artifactId>
+  <name>Sluice scrubber</name>
+  <description>The scrubber, which looks for damage in a node's logs, and its routes</description>
+
+  <properties>
+    <sluice.test.stores>store</sluice.test.stores>
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-http-api</artifactId></dependency>
+  </dependencies>
+</project>

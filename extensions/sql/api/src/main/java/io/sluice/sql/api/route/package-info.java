@@ -1,0 +1,3 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/** The routes under {@code /v1/sql}. */
+package io.sluice.sql.api.route;

@@ -1,3 +1,0 @@
-/* SPDX-License-Identifier: Apache-2.0 */
-/** Delivers the rows of live queries and lookups to clients. */
-package io.sluice.sql.node.live;

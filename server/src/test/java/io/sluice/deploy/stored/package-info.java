@@ -1,3 +1,0 @@
-/* SPDX-License-Identifier: Apache-2.0 */
-/** Data that earlier versions have stored opens in this one: {@link io.sluice.deploy.stored.SampleData} fills a broker, whose folder is kept as a test resource. */
-package io.sluice.deploy.stored;
