@@ -28,7 +28,7 @@ import java.util.function.Supplier;
  */
 public record ServiceContext(
         NodeOptions options,
-        ActorSystem<?> system,
+        Guardian.Tree tree,
         Peers peers,
         Leaderships leaderships,
         MetadataPublisher images,
@@ -40,6 +40,10 @@ public record ServiceContext(
         ControllerDirectory controllers,
         Supplier<Tier> tier,
         RestoreGate restoreGate) {
+    public ActorSystem<?> system() {
+        return tree.services().system();
+    }
+
     public CoordinatorLocator locator(InternalTopic topic) {
         return new CoordinatorLocator(topic, images::image, leaderships, controller);
     }

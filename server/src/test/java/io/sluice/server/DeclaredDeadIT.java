@@ -62,7 +62,7 @@ class DeclaredDeadIT {
             VoterView flag = new VoterView(null, List.of(1, 2, 3), 0, false, false, false);
             DoorMessage knock = new DoorMessage.Knock(3, "127.0.0.1", ports.get(2), flag, false);
             Awaitility.await("2 is in").atMost(WITHIN).until(() -> {
-                cluster.system().actorSelection("/system/cluster-door").tell(knock, ActorRef.noSender());
+                cluster.system().actorSelection("/user/membership/cluster-door").tell(knock, ActorRef.noSender());
                 return run(cluster, addressOfTwo).isPresent();
             });
             long before = run(cluster, addressOfTwo).orElseThrow();

@@ -3,7 +3,6 @@ package io.sluice.cluster.controller;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
-import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.Signal;
@@ -11,6 +10,7 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.sluice.actors.tree.Branch;
 import io.sluice.cluster.membership.Leaderships;
 import io.sluice.cluster.membership.Peers;
 import io.sluice.cluster.membership.RelayMeters;
@@ -130,8 +130,8 @@ public final class ControllerRelay extends AbstractOnMessageBehavior<ControllerR
     }
 
     /** Starts the relay of this node: there is one. */
-    public static ControllerAccess start(ActorSystem<?> system, Parts parts) {
-        ActorRef<Command> relay = system.systemActorOf(
+    public static ControllerAccess start(Branch parent, Parts parts) {
+        ActorRef<Command> relay = parent.spawnAndWait(
                 Behaviors.<Command>withTimers(
                         timers -> Behaviors.setup(context -> new ControllerRelay(context, timers, parts))),
                 NAME,
@@ -365,6 +365,9 @@ public final class ControllerRelay extends AbstractOnMessageBehavior<ControllerR
     }
 
     private Optional<ActorRef<Command>> relayOf(int broker) {
-        return parts.peers().address(broker).map(address -> resolver.resolveActorRef(address + "/system/" + NAME));
+        return parts.peers()
+                .address(broker)
+                .map(address -> resolver.resolveActorRef(
+                        address + getContext().getSelf().path().toStringWithoutAddress()));
     }
 }

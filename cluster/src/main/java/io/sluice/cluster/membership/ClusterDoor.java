@@ -4,7 +4,6 @@ package io.sluice.cluster.membership;
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
-import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.eventstream.EventStream;
@@ -15,6 +14,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import akka.cluster.Cluster;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
+import io.sluice.actors.tree.Branch;
 import io.sluice.cluster.membership.DoorMessage.Knock;
 import io.sluice.cluster.membership.DoorMessage.Opened;
 import io.sluice.cluster.membership.DoorMessage.Refused;
@@ -147,12 +147,12 @@ public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Com
      *
      * @return completes when this node is in the cluster, or with a {@link RefusedException}
      */
-    public static CompletionStage<Void> enter(ActorSystem<?> system, Visitor visitor) {
+    public static CompletionStage<Void> enter(Branch parent, Visitor visitor) {
         CompletableFuture<Void> entered = new CompletableFuture<>();
         Behavior<Command> behavior = Behaviors.withTimers(
                 timers -> Behaviors.setup(context -> new ClusterDoor(context, timers, visitor, entered)));
-        system.systemActorOf(behavior, NAME, DispatcherSelector.fromConfig(DISPATCHER));
-        return entered;
+        return parent.spawn(behavior, NAME, DispatcherSelector.fromConfig(DISPATCHER))
+                .thenCompose(_ -> entered);
     }
 
     /** The cluster is none for this node; the message says why, in one line. */
@@ -495,6 +495,6 @@ public final class ClusterDoor extends AbstractOnMessageBehavior<ClusterDoor.Com
     }
 
     private ActorRef<Command> doorOf(Address address) {
-        return resolver.resolveActorRef(address + "/system/" + NAME);
+        return resolver.resolveActorRef(address + getContext().getSelf().path().toStringWithoutAddress());
     }
 }

@@ -3,7 +3,6 @@ package io.sluice.cluster.membership;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
-import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
@@ -16,6 +15,7 @@ import akka.cluster.ClusterEvent.MemberEvent;
 import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.actors.replication.ReplicaMessage;
 import io.sluice.actors.replication.ReplicaMessageCodec;
+import io.sluice.actors.tree.Branch;
 import io.sluice.cluster.membership.RouterMessage.Introduction;
 import io.sluice.cluster.membership.RouterMessage.Item;
 import io.sluice.cluster.membership.RouterMessage.Lead;
@@ -123,13 +123,12 @@ public final class ReplicaRouter extends AbstractOnMessageBehavior<ReplicaRouter
     }
 
     /** Starts the router of this node: there is one. */
-    public static ActorRef<Command> start(
-            ActorSystem<?> system, Peers peers, Leaderships leaderships, Deliver deliver) {
+    public static ActorRef<Command> start(Branch parent, Peers peers, Leaderships leaderships, Deliver deliver) {
         Behavior<Command> behavior = Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(Own.COMPARE, DIGEST_INTERVAL);
             return Behaviors.setup(context -> new ReplicaRouter(context, peers, leaderships, deliver));
         });
-        return system.systemActorOf(behavior, NAME, DispatcherSelector.fromConfig(DISPATCHER));
+        return parent.spawnAndWait(behavior, NAME, DispatcherSelector.fromConfig(DISPATCHER));
     }
 
     @Override
@@ -176,7 +175,7 @@ public final class ReplicaRouter extends AbstractOnMessageBehavior<ReplicaRouter
     }
 
     private void joined(int broker) {
-        String path = "/system/" + NAME;
+        String path = getContext().getSelf().path().toStringWithoutAddress();
         routers.put(broker, resolver.resolveActorRef(peers.address(broker).orElseThrow() + path));
         tables.remove(broker);
         tellAll(broker);

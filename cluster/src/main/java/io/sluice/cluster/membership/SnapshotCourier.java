@@ -3,7 +3,6 @@ package io.sluice.cluster.membership;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
-import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
@@ -11,6 +10,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.sluice.actors.DispatcherNames;
+import io.sluice.actors.tree.Branch;
 import io.sluice.cluster.membership.SnapshotMessage.Ask;
 import io.sluice.cluster.membership.SnapshotMessage.Part;
 import java.io.IOException;
@@ -105,8 +105,8 @@ public final class SnapshotCourier extends AbstractOnMessageBehavior<SnapshotCou
     }
 
     /** Starts the courier of this node: there is one. */
-    public static ActorRef<Command> start(ActorSystem<?> system, Peers peers, Store store) {
-        return system.systemActorOf(
+    public static ActorRef<Command> start(Branch parent, Peers peers, Store store) {
+        return parent.spawnAndWait(
                 Behaviors.<Command>withTimers(
                         timers -> Behaviors.setup(context -> new SnapshotCourier(context, timers, peers, store))),
                 NAME,
@@ -281,6 +281,8 @@ public final class SnapshotCourier extends AbstractOnMessageBehavior<SnapshotCou
     }
 
     private Optional<ActorRef<Command>> courierOf(int broker) {
-        return peers.address(broker).map(address -> resolver.resolveActorRef(address + "/system/" + NAME));
+        return peers.address(broker)
+                .map(address -> resolver.resolveActorRef(
+                        address + getContext().getSelf().path().toStringWithoutAddress()));
     }
 }

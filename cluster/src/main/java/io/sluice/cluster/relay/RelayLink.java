@@ -2,7 +2,7 @@
 package io.sluice.cluster.relay;
 
 import akka.actor.typed.ActorRefResolver;
-import akka.actor.typed.ActorSystem;
+import io.sluice.actors.tree.Branch;
 import io.sluice.cluster.membership.Peers;
 import io.sluice.cluster.membership.RelayMeters;
 import io.sluice.cluster.membership.SaidOnce;
@@ -19,11 +19,12 @@ import org.slf4j.LoggerFactory;
 public final class RelayLink {
     private static final Logger LOG = LoggerFactory.getLogger(RelayLink.class);
 
-    final ActorSystem<?> system;
+    final Branch parent;
     final Peers peers;
     final RelayLimits limits;
     final RelayMeters meters;
     final String name;
+    private final String path;
     private final ActorRefResolver resolver;
     private final BiConsumer<Integer, Envelope.Single> sender;
     private final SaidOnce unknownSaid = new SaidOnce();
@@ -35,18 +36,19 @@ public final class RelayLink {
      *     at once, which keeps their order
      */
     public RelayLink(
-            ActorSystem<?> system,
+            Branch parent,
             String name,
             Peers peers,
             RelayLimits limits,
             RelayMeters meters,
             Optional<Executor> bundling) {
-        this.system = system;
+        this.parent = parent;
+        this.path = parent.pathOf(name + "-relay");
         this.name = name;
         this.peers = peers;
         this.limits = limits;
         this.meters = meters;
-        this.resolver = ActorRefResolver.get(system);
+        this.resolver = ActorRefResolver.get(parent.system());
         this.sender = bundling.isPresent() ? new Batcher<>(bundling.get(), this::sendBundled)::add : this::tell;
     }
 
@@ -88,8 +90,7 @@ public final class RelayLink {
 
     private void tell(int broker, Envelope envelope) {
         peers.address(broker)
-                .ifPresent(address -> resolver.resolveActorRef(address + "/system/" + actorName())
-                        .tell(envelope));
+                .ifPresent(address -> resolver.resolveActorRef(address + path).tell(envelope));
     }
 
     /** Whether a request or response can be sent. One that is too large is counted and logged. */

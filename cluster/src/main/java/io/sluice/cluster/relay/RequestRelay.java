@@ -35,7 +35,7 @@ public final class RequestRelay<Q, R> {
     private final ActorRef<RelayInbox.Command> inbox;
     private volatile boolean stopped;
 
-    /** Starts the relay. A node has one for each service. */
+    /** Starts the relay, and waits for its actor. A node has one for each service. */
     public RequestRelay(RelayedService<Q, R> service, RelayLink link) {
         this(service, link, new LinkRelays(broker -> Optional.empty()));
     }
@@ -47,7 +47,7 @@ public final class RequestRelay<Q, R> {
         this.linkRelays = linkRelays;
         ServedRequests<Q, R> served = new ServedRequests<>(service, link);
         linkRelays.add(link.name, served);
-        this.inbox = link.system.systemActorOf(RelayInbox.create(this, served), link.actorName(), Props.empty());
+        this.inbox = link.parent.spawnAndWait(RelayInbox.create(this, served), link.actorName(), Props.empty());
         link.peers.onGone(broker -> inbox.tell(new RelayInbox.BrokerGone(broker)));
     }
 

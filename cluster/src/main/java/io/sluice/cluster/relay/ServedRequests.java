@@ -62,7 +62,13 @@ final class ServedRequests<Q, R> {
             return false;
         }
         chunksInFlight.put(key, chunks);
-        link.system.scheduler().scheduleOnce(CONFIRMATION_TIMEOUT, () -> release(key), link.system.executionContext());
+        link.parent
+                .system()
+                .scheduler()
+                .scheduleOnce(
+                        CONFIRMATION_TIMEOUT,
+                        () -> release(key),
+                        link.parent.system().executionContext());
         return true;
     }
 

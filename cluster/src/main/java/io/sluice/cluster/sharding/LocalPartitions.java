@@ -19,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -28,14 +27,7 @@ import java.util.function.Consumer;
  */
 public final class LocalPartitions implements PartitionObserver {
     private final Map<UUID, LocalTopic> topics = new ConcurrentHashMap<>();
-    private final List<Consumer<PartitionHandle>> leadListeners = new CopyOnWriteArrayList<>();
-    private final List<Consumer<PartitionHandle>> resignListeners = new CopyOnWriteArrayList<>();
-    private final List<BiConsumer<TopicPartition, String>> failureListeners = new CopyOnWriteArrayList<>();
-    private final List<Consumer<PartitionHandle>> followListeners = new CopyOnWriteArrayList<>();
-    private final List<Consumer<TopicPartition>> seekListeners = new CopyOnWriteArrayList<>();
-    private final List<ConfirmListener> confirmListeners = new CopyOnWriteArrayList<>();
-    private final List<Consumer<PartitionHandle>> inSyncListeners = new CopyOnWriteArrayList<>();
-    private final List<BiConsumer<TopicPartition, RepairEvent>> repairListeners = new CopyOnWriteArrayList<>();
+    private final List<Consumer<ReplicaEvent>> listeners = new CopyOnWriteArrayList<>();
     private final Map<TopicPartition, RepairStatus> damaged = new ConcurrentHashMap<>();
     private final Object idle = new Object();
     private final List<CompletableFuture<Void>> emptied = new ArrayList<>();
@@ -54,50 +46,13 @@ public final class LocalPartitions implements PartitionObserver {
         return topic == null ? null : topic.follower(partition);
     }
 
-    /** Told of every leader, on its partition's thread, when it can be looked up. */
-    public void onLead(Consumer<PartitionHandle> listener) {
-        leadListeners.add(listener);
+    /** The listener runs on the thread of the partition, after the change can be looked up here. */
+    public void subscribe(Consumer<ReplicaEvent> listener) {
+        listeners.add(listener);
     }
 
-    /** Told of every leader that leads no longer, on its partition's thread. */
-    public void onResign(Consumer<PartitionHandle> listener) {
-        resignListeners.add(listener);
-    }
-
-    /** Told of every partition that goes offline, on its partition's thread. */
-    public void onFailure(BiConsumer<TopicPartition, String> listener) {
-        failureListeners.add(listener);
-    }
-
-    /** Told of every follower, on its partition's thread. */
-    public void onFollow(Consumer<PartitionHandle> listener) {
-        followListeners.add(listener);
-    }
-
-    /** Told of every replica here that knows no leader, on its partition's thread. */
-    public void onSeek(Consumer<TopicPartition> listener) {
-        seekListeners.add(listener);
-    }
-
-    /** Told of every candidate here that must know whether its replica set is the newest, on its partition's thread. */
-    public void onConfirm(ConfirmListener listener) {
-        confirmListeners.add(listener);
-    }
-
-    /** See {@link PartitionObserver#confirmsSet}. */
-    @FunctionalInterface
-    public interface ConfirmListener {
-        void confirms(TopicPartition partition, ReplicaEffect.ConfirmSet request, int attempt);
-    }
-
-    /** Told of every leader that knows something new of its replicas, on its partition's thread. */
-    public void onInSync(Consumer<PartitionHandle> listener) {
-        inSyncListeners.add(listener);
-    }
-
-    /** Told of every range that is found damaged or is so no longer, on its partition's thread. */
-    public void onRepair(BiConsumer<TopicPartition, RepairEvent> listener) {
-        repairListeners.add(listener);
+    private void publish(ReplicaEvent event) {
+        listeners.forEach(listener -> listener.accept(event));
     }
 
     /** The replicas of this node that know of damage. */
@@ -111,12 +66,31 @@ public final class LocalPartitions implements PartitionObserver {
         return topic == null ? null : topic.actor(partition);
     }
 
-    /** Tells a replica of this node something; nobody if it does not run here. */
+    /** Whether the replica runs here, or is about to. */
+    public boolean runs(UUID topicId, int partition) {
+        LocalTopic topic = topics.get(topicId);
+        return topic != null && topic.runs(partition);
+    }
+
+    /** Tells a replica that {@link #runs} here something. */
     public void tell(UUID topicId, int partition, PartitionCommand command) {
-        ActorRef<PartitionCommand> actor = replica(topicId, partition);
-        if (actor != null) {
-            actor.tell(command);
+        LocalTopic topic = topics.get(topicId);
+        if (topic != null) {
+            topic.tell(partition, command);
         }
+    }
+
+    /** Tells all replicas of a topic. */
+    void tellAll(UUID topicId, PartitionCommand command) {
+        LocalTopic topic = topics.get(topicId);
+        if (topic != null) {
+            topic.tellAll(command);
+        }
+    }
+
+    /** Tells all replicas of this node. */
+    public void tellAll(PartitionCommand command) {
+        topics.values().forEach(topic -> topic.tellAll(command));
     }
 
     /** Sharding has chosen the replica on this node. */
@@ -146,30 +120,33 @@ public final class LocalPartitions implements PartitionObserver {
         });
     }
 
-    /** A replica starts. */
-    void started(UUID topicId, int partition, ActorRef<PartitionCommand> actor) {
+    /** A replica is about to start. What it is told until it has {@link #started} waits here, in order. */
+    void starting(UUID topicId, int partition) {
         // Inside the map's own lock, so that an emptied topic is not taken away between look-up and entry.
-        inTopic(topicId, topic -> topic.started(partition, actor));
+        inTopic(topicId, topic -> topic.starting(partition));
         if (stopping) {
-            actor.tell(PartitionCommand.Stop.INSTANCE);
+            tell(topicId, partition, PartitionCommand.Stop.INSTANCE);
         }
+    }
+
+    void started(UUID topicId, int partition, ActorRef<PartitionCommand> actor) {
+        inTopic(topicId, topic -> topic.started(partition, actor));
     }
 
     /** Every replica closes its log, those too that are being started just now; those of the topic {@code last} after the others. */
     public void stopAll(UUID last) {
         stopping = true;
-        List<ActorRef<PartitionCommand>> later = actors(last);
-        allActors().stream()
-                .filter(actor -> !later.contains(actor))
-                .forEach(actor -> actor.tell(PartitionCommand.Stop.INSTANCE));
-        later.forEach(actor -> actor.tell(PartitionCommand.Stop.INSTANCE));
+        topics.keySet().stream()
+                .filter(id -> !id.equals(last))
+                .forEach(id -> tellAll(id, PartitionCommand.Stop.INSTANCE));
+        tellAll(last, PartitionCommand.Stop.INSTANCE);
     }
 
     @Override
     public void leads(PartitionHandle handle) {
         TopicPartition partition = handle.partition();
         topics.computeIfAbsent(partition.topicId(), id -> new LocalTopic()).leads(partition.partition(), handle);
-        leadListeners.forEach(listener -> listener.accept(handle));
+        publish(new ReplicaEvent.Leads(handle));
     }
 
     @Override
@@ -178,7 +155,7 @@ public final class LocalPartitions implements PartitionObserver {
         if (topic != null) {
             topic.resigned(handle.partition().partition(), handle);
         }
-        resignListeners.forEach(listener -> listener.accept(handle));
+        publish(new ReplicaEvent.Resigned(handle));
     }
 
     @Override
@@ -187,7 +164,7 @@ public final class LocalPartitions implements PartitionObserver {
         if (topic != null) {
             topic.follows(handle.partition().partition(), handle);
         }
-        followListeners.forEach(listener -> listener.accept(handle));
+        publish(new ReplicaEvent.Follows(handle));
     }
 
     @Override
@@ -200,22 +177,22 @@ public final class LocalPartitions implements PartitionObserver {
 
     @Override
     public void seeksLeader(TopicPartition partition) {
-        seekListeners.forEach(listener -> listener.accept(partition));
+        publish(new ReplicaEvent.SeeksLeader(partition));
     }
 
     @Override
     public void confirmsSet(TopicPartition partition, ReplicaEffect.ConfirmSet request, int attempt) {
-        confirmListeners.forEach(listener -> listener.confirms(partition, request, attempt));
+        publish(new ReplicaEvent.ConfirmsSet(partition, request, attempt));
     }
 
     @Override
     public void inSync(PartitionHandle handle) {
-        inSyncListeners.forEach(listener -> listener.accept(handle));
+        publish(new ReplicaEvent.InSync(handle));
     }
 
     @Override
     public void repairs(TopicPartition partition, RepairStatus status, List<RepairEvent> events) {
-        events.forEach(event -> repairListeners.forEach(listener -> listener.accept(partition, event)));
+        events.forEach(event -> publish(new ReplicaEvent.Repairs(partition, event)));
         if (status.damage().isEmpty()) {
             damaged.remove(partition);
         } else {
@@ -227,7 +204,7 @@ public final class LocalPartitions implements PartitionObserver {
     public void failed(TopicPartition partition, String reason) {
         damaged.remove(partition);
         topics.computeIfAbsent(partition.topicId(), id -> new LocalTopic()).failed(partition.partition());
-        failureListeners.forEach(listener -> listener.accept(partition, reason));
+        publish(new ReplicaEvent.Failed(partition, reason));
     }
 
     @Override
@@ -243,19 +220,6 @@ public final class LocalPartitions implements PartitionObserver {
 
     public void setRestoring(boolean now) {
         restoring = now;
-    }
-
-    /** The actors of one topic. */
-    public List<ActorRef<PartitionCommand>> actors(UUID topicId) {
-        LocalTopic topic = topics.get(topicId);
-        return topic == null ? List.of() : topic.actors();
-    }
-
-    /** The actors of all topics. */
-    public List<ActorRef<PartitionCommand>> allActors() {
-        List<ActorRef<PartitionCommand>> all = new ArrayList<>();
-        topics.values().forEach(topic -> all.addAll(topic.actors()));
-        return all;
     }
 
     /** Each replica of this node that leads or follows, now. */
@@ -326,8 +290,7 @@ public final class LocalPartitions implements PartitionObserver {
     private void checkEmpty() {
         List<CompletableFuture<Void>> done = List.of();
         synchronized (idle) {
-            if (!emptied.isEmpty()
-                    && topics.values().stream().allMatch(topic -> topic.actors().isEmpty())) {
+            if (!emptied.isEmpty() && topics.values().stream().noneMatch(LocalTopic::hasReplicas)) {
                 done = new ArrayList<>(emptied);
                 emptied.clear();
             }

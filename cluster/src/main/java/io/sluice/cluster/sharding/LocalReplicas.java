@@ -1,19 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.sharding;
 
-import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorSystem;
 import akka.actor.typed.MailboxSelector;
 import io.sluice.actors.DispatcherNames;
 import io.sluice.actors.partition.LogSnapshots;
 import io.sluice.actors.partition.Partition;
-import io.sluice.actors.partition.PartitionCommand;
 import io.sluice.actors.partition.PartitionContext;
 import io.sluice.actors.partition.PartitionSpec;
 import io.sluice.actors.partition.TopicPartition;
 import io.sluice.actors.replication.ReplicaOrigin;
 import io.sluice.actors.replication.ReplicaSet;
 import io.sluice.actors.replication.VoterRules;
+import io.sluice.actors.tree.Branch;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.ConfigRules;
 import io.sluice.cluster.metadata.MetadataImage;
@@ -25,7 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Starts the replicas that this node has: one actor each, found in {@link LocalPartitions}. */
 public final class LocalReplicas {
-    private final ActorSystem<?> system;
+    private final Branch replicas;
     private final PartitionContext node;
     private final ReplicaHome home;
     private final LocalPartitions partitions;
@@ -34,13 +32,13 @@ public final class LocalReplicas {
     private final AtomicLong starts = new AtomicLong();
 
     public LocalReplicas(
-            ActorSystem<?> system,
+            Branch replicas,
             PartitionContext node,
             ReplicaHome home,
             LocalPartitions partitions,
             PartitionFolders folders,
             ConfigRules rules) {
-        this.system = system;
+        this.replicas = replicas;
         this.node = node;
         this.home = home;
         this.partitions = partitions;
@@ -103,11 +101,18 @@ public final class LocalReplicas {
                 origin,
                 snapshots,
                 firstOffset);
-        ActorRef<PartitionCommand> actor = system.systemActorOf(
-                Partition.create(node, spec),
-                "replica-" + topicId + "-" + partition + "-" + starts.incrementAndGet(),
-                MailboxSelector.fromConfig(DispatcherNames.PARTITION_MAILBOX)
-                        .withDispatcherFromConfig(DispatcherNames.PARTITION));
-        partitions.started(topicId, partition, actor);
+        partitions.starting(topicId, partition);
+        var unused = replicas.spawn(
+                        Partition.create(node, spec),
+                        "replica-" + topicId + "-" + partition + "-" + starts.incrementAndGet(),
+                        MailboxSelector.fromConfig(DispatcherNames.PARTITION_MAILBOX)
+                                .withDispatcherFromConfig(DispatcherNames.PARTITION))
+                .whenComplete((actor, stopping) -> {
+                    if (stopping == null) {
+                        partitions.started(topicId, partition, actor);
+                    } else {
+                        partitions.stopped(spec.partition());
+                    }
+                });
     }
 }

@@ -10,6 +10,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -24,6 +25,10 @@ final class LocalTopic {
     private final Map<Integer, PartitionHandle> followers = new ConcurrentHashMap<>();
     private List<ActorRef<PartitionCommand>> actors = new ArrayList<>();
     private final Map<Integer, Claim> claims = new HashMap<>();
+
+    /** By partition, the commands for a replica whose actor does not exist yet. */
+    private final Map<Integer, List<PartitionCommand>> starting = new HashMap<>();
+
     private final BitSet settled = new BitSet();
     private final List<Waiting> waiting = new ArrayList<>();
 
@@ -36,10 +41,30 @@ final class LocalTopic {
         return partition < actors.size() ? actors.get(partition) : null;
     }
 
-    synchronized List<ActorRef<PartitionCommand>> actors() {
-        List<ActorRef<PartitionCommand>> running = new ArrayList<>(actors);
-        running.removeIf(actor -> actor == null);
-        return running;
+    synchronized boolean runs(int partition) {
+        return actor(partition) != null || starting.containsKey(partition);
+    }
+
+    synchronized boolean hasReplicas() {
+        return !starting.isEmpty() || actors.stream().anyMatch(Objects::nonNull);
+    }
+
+    void tell(int partition, PartitionCommand command) {
+        ActorRef<PartitionCommand> actor;
+        synchronized (this) {
+            actor = actor(partition);
+            if (actor == null && starting.containsKey(partition)) {
+                starting.get(partition).add(command);
+            }
+        }
+        if (actor != null) {
+            actor.tell(command);
+        }
+    }
+
+    synchronized void tellAll(PartitionCommand command) {
+        starting.values().forEach(commands -> commands.add(command));
+        actors.stream().filter(Objects::nonNull).forEach(actor -> actor.tell(command));
     }
 
     PartitionHandle follower(int partition) {
@@ -56,6 +81,10 @@ final class LocalTopic {
         }
     }
 
+    synchronized void starting(int partition) {
+        starting.put(partition, new ArrayList<>());
+    }
+
     synchronized void started(int partition, ActorRef<PartitionCommand> actor) {
         while (actors.size() <= partition) {
             actors.add(null);
@@ -64,6 +93,8 @@ final class LocalTopic {
         if (claims.containsKey(partition)) {
             actor.tell(claims.get(partition).proposal());
         }
+        Objects.requireNonNullElse(starting.remove(partition), List.<PartitionCommand>of())
+                .forEach(actor::tell);
     }
 
     /** A claim of another shard before it is of no account any more. */
@@ -143,6 +174,7 @@ final class LocalTopic {
     }
 
     synchronized void gone(int partition) {
+        starting.remove(partition);
         if (partition < actors.size()) {
             actors.set(partition, null);
         }
@@ -171,7 +203,7 @@ final class LocalTopic {
     }
 
     synchronized boolean isEmpty() {
-        return waiting.isEmpty() && claims.isEmpty() && actors.stream().allMatch(actor -> actor == null);
+        return waiting.isEmpty() && claims.isEmpty() && !hasReplicas();
     }
 
     private List<CompletableFuture<Void>> takeSettled() {

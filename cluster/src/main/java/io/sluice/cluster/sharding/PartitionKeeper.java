@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.sharding;
 
-import akka.actor.typed.ActorRef;
 import io.sluice.actors.partition.PartitionCommand;
 import io.sluice.actors.replication.ReplicaKey;
 import io.sluice.actors.replication.ReplicaStateStore;
@@ -10,7 +9,6 @@ import io.sluice.cluster.metadata.ConfigRules;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
 import io.sluice.cluster.metadata.MetadataImage.TopicInfo;
 import io.sluice.cluster.metadata.MetadataPublisher;
-import io.sluice.log.LogConfig;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
@@ -164,7 +162,7 @@ public final class PartitionKeeper implements MetadataPublisher.ChangeListener {
 
     private void place(ClusterImage image, TopicInfo topic, PartitionInfo partition) {
         ReplicaKey key = new ReplicaKey(topic.id(), partition.partition());
-        boolean runs = partitions.replica(key.topicId(), key.partition()) != null;
+        boolean runs = partitions.runs(key.topicId(), key.partition());
         boolean isHere = partition.isOn(brokerId);
         if (!runs) {
             leaving.remove(key);
@@ -210,17 +208,11 @@ public final class PartitionKeeper implements MetadataPublisher.ChangeListener {
     }
 
     private void configure(ClusterImage image, TopicInfo topic) {
-        LogConfig config = rules.logConfig(image, topic);
-        for (ActorRef<PartitionCommand> actor : partitions.actors(topic.id())) {
-            actor.tell(new PartitionCommand.Configure(config));
-        }
+        partitions.tellAll(topic.id(), new PartitionCommand.Configure(rules.logConfig(image, topic)));
     }
 
     private void delete(TopicInfo topic) {
-        PartitionCommand.Delete delete = new PartitionCommand.Delete(() -> {});
-        for (ActorRef<PartitionCommand> actor : partitions.actors(topic.id())) {
-            actor.tell(delete);
-        }
+        partitions.tellAll(topic.id(), new PartitionCommand.Delete(() -> {}));
         partitions.deleted(topic.id());
         leaving.removeIf(key -> key.topicId().equals(topic.id()));
         states.forget(topic.id());

@@ -1,14 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.cluster.sharding;
 
-import akka.actor.ExtendedActorSystem;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Cluster;
 import akka.cluster.sharding.typed.javadsl.ClusterSharding;
 import akka.cluster.sharding.typed.javadsl.Entity;
 import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
 import io.sluice.actors.partition.PartitionCommand;
+import io.sluice.actors.tree.Branch;
 import io.sluice.cluster.leadership.Successors;
 import io.sluice.cluster.metadata.MetadataImage;
 import io.sluice.cluster.metadata.MetadataImage.PartitionInfo;
@@ -53,12 +57,14 @@ public final class PartitionSharding {
     }
 
     /** For a node that has others around it: see {@link RegionRegistration}. */
-    public static void keepRegistered(ActorSystem<?> system) {
-        ExtendedActorSystem classic = (ExtendedActorSystem) system.classicSystem();
-        classic.systemActorOf(
-                RegionRegistration.props(
-                        akka.cluster.sharding.ClusterSharding.get(classic).shardRegion(KEY.name())),
-                "region-registration");
+    public static void keepRegistered(Branch membership) {
+        var region =
+                akka.cluster.sharding.ClusterSharding.get(membership.system()).shardRegion(KEY.name());
+        Behavior<Void> parentOfClassic = Behaviors.setup(context -> {
+            Adapter.actorOf(context, RegionRegistration.props(region));
+            return Behaviors.empty();
+        });
+        membership.spawnAndWait(parentOfClassic, "region-registration", Props.empty());
     }
 
     /** Has the entity started where it belongs, unless it runs there. */

@@ -13,6 +13,7 @@ import io.sluice.cluster.membership.Leaderships;
 import io.sluice.cluster.membership.Peers;
 import io.sluice.cluster.membership.RelayMeters;
 import io.sluice.cluster.membership.ReplicaRouter;
+import io.sluice.cluster.membership.TestBranch;
 import io.sluice.cluster.membership.TestCluster;
 import io.sluice.cluster.metadata.Controller.NewTopic;
 import io.sluice.cluster.metadata.Controller.TopicResult;
@@ -51,9 +52,11 @@ class ControllerRelayTest {
             this.id = id;
             this.peers = new Peers(id);
             // With the same table, a late message from the other router would undo what the test puts there.
-            ReplicaRouter.start(cluster.system(id), peers, new Leaderships(), (from, key, message) -> {});
+            ReplicaRouter.start(
+                    TestBranch.of(cluster.system(id)), peers, new Leaderships(), (from, key, message) -> {});
             this.access = ControllerRelay.start(
-                    cluster.system(id), new ControllerRelay.Parts(directory, leaderships, peers, METADATA, 2, meters));
+                    TestBranch.of(cluster.system(id)),
+                    new ControllerRelay.Parts(directory, leaderships, peers, METADATA, 2, meters));
         }
 
         /** A controller that does with each request what it is told to; both brokers hear that it is here. */
@@ -207,7 +210,7 @@ class ControllerRelayTest {
         var barrier = new ControllerRequest.AllocateProducerIds(6);
         var question = new RelayMessage.Question(2, 1, 0, 1, ControllerCodec.encode(request));
         ActorRef<ControllerRelay.Command> relay = ActorRefResolver.get(cluster.system(1))
-                .resolveActorRef(cluster.system(1).address() + "/system/controller-relay");
+                .resolveActorRef(cluster.system(1).address() + "/system/test/controller-relay");
         relay.tell(question);
 
         // When it comes again before the decision, and after it

@@ -117,11 +117,10 @@ class ClusterDoorIT {
 
     private static void tellAsEarlierVersion(ActorSystem<Void> to, String manifest, ByteWriter message)
             throws Exception {
-        to.classicSystem()
-                .actorSelection("/system/cluster-door")
-                .resolveOne(Patience.WITHIN)
-                .toCompletableFuture()
-                .get()
+        var door = to.classicSystem().actorSelection("/system/test/cluster-door");
+        Awaitility.await("the door starts")
+                .ignoreExceptions()
+                .until(() -> Patience.resultOf(door.resolveOne(Patience.WITHIN)), Objects::nonNull)
                 .tell(DoorMessage.decode(manifest, message.toBytes()), akka.actor.ActorRef.noSender());
     }
 
@@ -163,8 +162,8 @@ class ClusterDoorIT {
 
         // When
         SeedSource seeds = SeedSource.of(List.of(address(two)));
-        Patience.resultOf(
-                ClusterDoor.enter(again, new ClusterDoor.Visitor(1, seeds, () -> null, false, Patience.WITHIN)));
+        Patience.resultOf(ClusterDoor.enter(
+                TestBranch.of(again), new ClusterDoor.Visitor(1, seeds, () -> null, false, Patience.WITHIN)));
 
         // Then
         assertThat(voters(again).current()).contains(both);
@@ -260,7 +259,9 @@ class ClusterDoorIT {
         voters(again).assume(List.of(1));
 
         assertRefused(
-                ClusterDoor.enter(again, new ClusterDoor.Visitor(1, seeds, () -> null, false, Patience.WITHIN))
+                ClusterDoor.enter(
+                                TestBranch.of(again),
+                                new ClusterDoor.Visitor(1, seeds, () -> null, false, Patience.WITHIN))
                         .toCompletableFuture(),
                 "broker 1 is already running at 127.0.0.1:"
                         + address(one).getPort().orElseThrow() + ": choose another node number with --node");
@@ -356,7 +357,7 @@ class ClusterDoorIT {
             voters(system).assume(voters);
         }
         return ClusterDoor.enter(
-                        system,
+                        TestBranch.of(system),
                         new ClusterDoor.Visitor(broker, seeds, () -> clusterId, clusterId != null, ClusterDoor.LISTEN))
                 .toCompletableFuture();
     }

@@ -39,7 +39,7 @@ class ReplicaRouterIT {
         Broker(TestCluster cluster, int id) {
             peers = new Peers(id);
             router = ReplicaRouter.start(
-                    cluster.system(id),
+                    TestBranch.of(cluster.system(id)),
                     peers,
                     leaderships,
                     (from, key, message) -> delivered.add(new Delivered(from, key, message)));

@@ -53,9 +53,10 @@ class SnapshotCourierIT {
 
     private static ActorRef<SnapshotCourier.Command> courier(int broker, Snapshots store) {
         Peers peers = new Peers(broker);
-        ReplicaRouter.start(cluster.system(broker), peers, new Leaderships(), (from, key, message) -> {});
+        ReplicaRouter.start(
+                TestBranch.of(cluster.system(broker)), peers, new Leaderships(), (from, key, message) -> {});
         await().until(() -> !peers.brokers().isEmpty());
-        return SnapshotCourier.start(cluster.system(broker), peers, store);
+        return SnapshotCourier.start(TestBranch.of(cluster.system(broker)), peers, store);
     }
 
     private static Content snapshot(long endOffset) {

@@ -12,6 +12,7 @@ import io.sluice.cluster.membership.Leaderships;
 import io.sluice.cluster.membership.Peers;
 import io.sluice.cluster.membership.RelayMeters;
 import io.sluice.cluster.membership.ReplicaRouter;
+import io.sluice.cluster.membership.TestBranch;
 import io.sluice.cluster.membership.TestCluster;
 import io.sluice.cluster.relay.RemoteCalls.Result;
 import io.sluice.log.ErrorCode;
@@ -112,17 +113,18 @@ class RequestRelayTest {
         relay = relayAt(peers, FLUSHES::add);
         var limits = new RelayLimits(1_000, CHUNK_BYTES, "the limit");
         chunking = new RequestRelay<>(
-                new Echo(1), new RelayLink(cluster.system(1), "chunk", peers, limits, METERS, Optional.empty()));
+                new Echo(1),
+                new RelayLink(TestBranch.of(cluster.system(1)), "chunk", peers, limits, METERS, Optional.empty()));
         Behavior<Envelope> recorder = Behaviors.receiveMessage(envelope -> {
             SENT.add(envelope);
             return Behaviors.same();
         });
-        cluster.system(2).systemActorOf(recorder, "chunk-relay", Props.empty());
+        TestBranch.of(cluster.system(2)).spawnAndWait(recorder, "chunk-relay", Props.empty());
     }
 
     private static Peers peersOf(int id) {
         Peers peers = new Peers(id);
-        ReplicaRouter.start(cluster.system(id), peers, new Leaderships(), (from, key, message) -> {});
+        ReplicaRouter.start(TestBranch.of(cluster.system(id)), peers, new Leaderships(), (from, key, message) -> {});
         await().until(() -> !peers.brokers().isEmpty());
         return peers;
     }
@@ -132,7 +134,7 @@ class RequestRelayTest {
         return new RequestRelay<>(
                 new Echo(id),
                 new RelayLink(
-                        cluster.system(id),
+                        TestBranch.of(cluster.system(id)),
                         "echo",
                         peers,
                         new RelayLimits(1_000, 196_608, "the limit"),
@@ -271,7 +273,7 @@ class RequestRelayTest {
 
     private static void deliver(Envelope envelope) {
         ActorRefResolver.get(cluster.system(2))
-                .resolveActorRef(cluster.system(1).address() + "/system/chunk-relay")
+                .resolveActorRef(cluster.system(1).address() + "/system/test/chunk-relay")
                 .tell(envelope);
     }
 

@@ -19,6 +19,25 @@ class LocalPartitionsTest {
     private final LocalPartitions partitions = new LocalPartitions();
 
     @Test
+    void aReplicaGetsWhatItWasToldWhileItStarted() {
+        TestInbox<PartitionCommand> replica = TestInbox.create();
+        partitions.starting(ORDERS, 0);
+        partitions.tell(ORDERS, 0, PartitionCommand.Compact.INSTANCE);
+        partitions.tellAll(PartitionCommand.Maintain.INSTANCE);
+        partitions.stopAll(METADATA);
+        assertThat(partitions.runs(ORDERS, 0)).isTrue();
+        assertThat(partitions.noneLeft()).isNotDone();
+
+        partitions.started(ORDERS, 0, replica.getRef());
+
+        assertThat(replica.getAllReceived())
+                .containsExactly(
+                        PartitionCommand.Compact.INSTANCE,
+                        PartitionCommand.Maintain.INSTANCE,
+                        PartitionCommand.Stop.INSTANCE);
+    }
+
+    @Test
     void aReplicaThatStartsWhileTheNodeStopsIsStoppedToo() {
         // Given
         TestInbox<PartitionCommand> before = TestInbox.create();
@@ -27,6 +46,7 @@ class LocalPartitionsTest {
 
         // When
         partitions.stopAll(METADATA);
+        partitions.starting(ORDERS, 1);
         partitions.started(ORDERS, 1, after.getRef());
 
         // Then

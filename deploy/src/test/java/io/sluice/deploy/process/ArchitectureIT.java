@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.deploy.process;
 
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -82,6 +85,11 @@ class ArchitectureIT {
     @Test
     void noPackagesFormACycle() {
         slices().matching("io.sluice.(**)").should().beFreeOfCycles().check(shipped);
+    }
+
+    @Test
+    void everyActorIsInTheGuardiansTree() {
+        noClasses().should().callMethodWhere(target(name("systemActorOf"))).check(shipped);
     }
 
     /** Any release of Akka or Kafka may change its internals. The architecture page gives the reason for each use. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.scrub;
 
+import io.sluice.cluster.sharding.ReplicaEvent;
 import akka.Done;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
@@ -67,7 +68,11 @@ public final class ScrubService implements Service.Instance, DamagedRanges {
                 ScrubState.read(file, clock.millis()),
                 state -> state.write(file),
                 ScrubService::startThread);
-        partitions.onRepair(history::add);
+        partitions.subscribe(event -> {
+            if (event instanceof ReplicaEvent.Repairs(var partition, var repair)) {
+                history.add(partition, repair);
+            }
+        });
         // A node that stops by itself does not drain its services.
         CoordinatedShutdown.get(context.system())
                 .addTask(

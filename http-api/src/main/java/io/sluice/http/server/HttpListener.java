@@ -19,7 +19,7 @@ import akka.stream.javadsl.RunnableGraph;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Tcp;
 import akka.util.ByteString;
-import io.sluice.node.ListenerFailure;
+import io.sluice.node.NodeFailure;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -84,7 +84,7 @@ final class HttpListener {
     /** Call it once the port is bound, because a port that is in use fails the stream too. */
     static void stopNodeOnFailure(ActorSystem<?> system, String listener, CompletionStage<Done> accepting) {
         accepting.exceptionally(failure -> {
-            new ListenerFailure(listener, failure.toString()).stopNode(system);
+            new NodeFailure(listener, failure.toString()).stopNode(system);
             return Done.getInstance();
         });
     }

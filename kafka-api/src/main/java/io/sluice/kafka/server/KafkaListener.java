@@ -22,8 +22,8 @@ import io.sluice.kafka.api.HandlerServices;
 import io.sluice.kafka.api.NetworkThread;
 import io.sluice.kafka.tls.SecureOutput;
 import io.sluice.kafka.wire.FrameReceiveAllocator;
-import io.sluice.node.ListenerFailure;
 import io.sluice.node.Node;
+import io.sluice.node.NodeFailure;
 import io.sluice.node.net.ServerHandshake;
 import io.sluice.settings.Listener;
 import java.io.IOException;
@@ -223,8 +223,8 @@ public final class KafkaListener implements AutoCloseable {
     }
 
     /** Calls the action, on any thread, when a port or a network thread ends before {@link #close}. */
-    public void onFailure(Consumer<ListenerFailure> action) {
-        BiConsumer<Future<?>, ListenerFailure> watch = (end, failure) -> {
+    public void onFailure(Consumer<NodeFailure> action) {
+        BiConsumer<Future<?>, NodeFailure> watch = (end, failure) -> {
             var unused = end.addListener(ended -> {
                 if (!closed) {
                     action.accept(failure);
@@ -232,9 +232,9 @@ public final class KafkaListener implements AutoCloseable {
             });
         };
         servers.forEach((name, server) -> watch.accept(
-                server.closeFuture(), new ListenerFailure("the Kafka listener " + name, "its port was closed")));
+                server.closeFuture(), new NodeFailure("the Kafka listener " + name, "its port was closed")));
         group.forEach(loop -> watch.accept(
-                loop.terminationFuture(), new ListenerFailure("the Kafka listener", "a network thread has ended")));
+                loop.terminationFuture(), new NodeFailure("the Kafka listener", "a network thread has ended")));
     }
 
     /** Where the first listener is bound. */

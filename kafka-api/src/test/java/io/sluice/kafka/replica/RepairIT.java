@@ -13,6 +13,7 @@ import io.sluice.cluster.metadata.TopicNames;
 import io.sluice.cluster.sharding.EntityIds;
 import io.sluice.cluster.sharding.LocalPartitions;
 import io.sluice.cluster.sharding.PartitionFolders;
+import io.sluice.cluster.sharding.ReplicaEvent;
 import io.sluice.kafka.testing.Cluster;
 import io.sluice.log.Damage;
 import io.sluice.log.DamagedRangeException;
@@ -231,9 +232,11 @@ class RepairIT {
     private static void start() throws IOException {
         Service observer = (node, context) -> {
             PARTITIONS.put(node.id(), context.partitions());
-            context.partitions()
-                    .onRepair(
-                            (partition, event) -> EVENTS.add(node.id() + " " + partition.topic() + " " + event.kind()));
+            context.partitions().subscribe(event -> {
+                if (event instanceof ReplicaEvent.Repairs(var partition, var repair)) {
+                    EVENTS.add(node.id() + " " + partition.topic() + " " + repair.kind());
+                }
+            });
             return new Service.Instance() {};
         };
         Map<String, String> settings = Map.of(

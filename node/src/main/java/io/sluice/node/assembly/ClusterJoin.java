@@ -4,6 +4,7 @@ package io.sluice.node.assembly;
 import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
 import akka.cluster.Cluster;
+import io.sluice.actors.tree.Branch;
 import io.sluice.cluster.StartupException;
 import io.sluice.cluster.membership.ClusterDoor;
 import io.sluice.cluster.membership.DiscoveredSeeds;
@@ -26,7 +27,8 @@ final class ClusterJoin {
 
     /** Completes when the node is in, or with a {@link StartupException} if it is refused. */
     static CompletionStage<Void> enter(
-            ActorSystem<?> system, BrokerSettings settings, DataDirectory directory, boolean hasMetadata) {
+            Branch membership, BrokerSettings settings, DataDirectory directory, boolean hasMetadata) {
+        ActorSystem<?> system = membership.system();
         Cluster cluster = Cluster.get(system);
         Address self = cluster.selfAddress();
         if (!settings.cluster().hasSeeds()) {
@@ -40,10 +42,11 @@ final class ClusterJoin {
             return CompletableFuture.failedFuture(unusable);
         }
         return ClusterDoor.enter(
-                        system,
+                        membership,
                         new ClusterDoor.Visitor(
                                 settings.nodeId(), seeds, directory::clusterId, hasMetadata, ClusterDoor.LISTEN))
-                .exceptionally(refused -> {
+                .exceptionally(failure -> {
+                    Throwable refused = failure instanceof CompletionException ? failure.getCause() : failure;
                     throw new CompletionException(new StartupException(refused.getMessage()));
                 });
     }

@@ -39,7 +39,7 @@ final class EarlierRegistration {
                 Path folder = parts.folders.folder(topic.name(), topic.id(), partition.partition());
                 if (!partition.isOn(self) && Files.isDirectory(folder)) {
                     outdated++;
-                    if (parts.partitions.replica(topic.id(), partition.partition()) == null) {
+                    if (!parts.partitions.runs(topic.id(), partition.partition())) {
                         delete(folder);
                     }
                 }

@@ -61,6 +61,7 @@ import io.sluice.cluster.sharding.LocalReplicas;
 import io.sluice.cluster.sharding.PartitionFolders;
 import io.sluice.cluster.sharding.PartitionKeeper;
 import io.sluice.cluster.sharding.PartitionSharding;
+import io.sluice.cluster.sharding.ReplicaEvent;
 import io.sluice.cluster.sharding.ReplicaHome;
 import io.sluice.cluster.voters.KnownVoters;
 import io.sluice.log.LogConfig;
@@ -70,6 +71,7 @@ import io.sluice.log.journal.Journal;
 import io.sluice.log.segment.LogContext;
 import io.sluice.log.segment.LogLimits;
 import io.sluice.log.tier.Tier;
+import io.sluice.node.Guardian;
 import io.sluice.node.NodeOptions;
 import io.sluice.node.RestoreGate;
 import io.sluice.node.ServiceContext;
@@ -114,6 +116,7 @@ final class NodeParts {
     final MetadataReplica metadataReplica;
     final DiskReserve reserve;
     final DiskGuard disk;
+    final Guardian.Tree tree;
     final ActorSystem<?> system;
     final NodePorts ports;
     final Security security;
@@ -158,13 +161,14 @@ final class NodeParts {
     final Successors successors;
     final LeaderWaits leaderWaits;
 
-    NodeParts(NodeOptions options, DataDirectory directory, ActorSystem<?> system, NodePorts ports) throws IOException {
+    NodeParts(NodeOptions options, DataDirectory directory, Guardian.Tree tree, NodePorts ports) throws IOException {
         BrokerSettings settings = options.settings();
         this.options = options;
         this.directory = directory;
         this.voters = directory.voters();
         this.metadataReplica = new MetadataReplica(voters, partitions);
-        this.system = system;
+        this.tree = tree;
+        this.system = tree.services().system();
         this.ports = ports;
         this.security = new Security(settings, images::image, ports::tls, options.metrics(), options.clock());
         this.quotas = new Quotas(
@@ -189,7 +193,7 @@ final class NodeParts {
         this.replicas = new ReplicaTransport(partitions, peers, ports, leaderships, this::seekLeader, images::image);
         this.context = new ServiceContext(
                 options,
-                system,
+                tree,
                 peers,
                 leaderships,
                 images,
@@ -213,8 +217,8 @@ final class NodeParts {
         this.snapshots = MetadataSnapshots.open(logs.files(), metadataFolder());
         this.partitionContext = partitionContext();
         ReplicaHome home = new ReplicaHome(directory.directoryId(), BootId.read());
-        this.localReplicas = new LocalReplicas(system, partitionContext, home, partitions, folders, rules);
-        this.router = ReplicaRouter.start(system, peers, leaderships, this::deliver);
+        this.localReplicas = new LocalReplicas(tree.replicas(), partitionContext, home, partitions, folders, rules);
+        this.router = ReplicaRouter.start(tree.membership(), peers, leaderships, this::deliver);
         connectSnapshots();
         this.successors = new Successors(broker -> peers.isPresent(broker) && !peers.hasFullDisk(broker));
         this.sharding = startSharding(settings);
@@ -256,7 +260,7 @@ final class NodeParts {
         PartitionSharding started =
                 PartitionSharding.init(system, peers.self(), successors, partitions, images, voters::ids);
         if (settings.cluster().hasSeeds()) {
-            PartitionSharding.keepRegistered(system);
+            PartitionSharding.keepRegistered(tree.membership());
         }
         return started;
     }
@@ -267,7 +271,7 @@ final class NodeParts {
 
     private void connectSnapshots() {
         ActorRef<SnapshotCourier.Command> courier =
-                SnapshotCourier.start(system, peers, new SnapshotTransfers(snapshots));
+                SnapshotCourier.start(tree.metadata(), peers, new SnapshotTransfers(snapshots));
         snapshots.connect(
                 (broker, endOffsetMin, done) -> courier.tell(new SnapshotCourier.Fetch(broker, endOffsetMin, done)));
     }
@@ -349,20 +353,30 @@ final class NodeParts {
 
     private void listen() {
         disk.onChange(full -> router.tell(new ReplicaRouter.DiskChanged(full)));
-        partitions.onInSync(reporter::learned);
         peers.onGone(missingReplicas::gone);
         peers.onJoin(missingReplicas::joined);
-        partitions.onLead(this::led);
-        partitions.onResign(this::resigned);
         SetConfirmations confirmations = new SetConfirmations(this, metadataReplica);
-        partitions.onConfirm(confirmations);
+        partitions.subscribe(event -> onReplica(event, confirmations));
         images.onChange(confirmations::noteReplacedDisks);
-        partitions.onFailure((partition, reason) -> leaderships.failed(partition.topicId(), partition.partition()));
         images.onChange((before, after) -> metadataReplica.replayed(after));
         images.onChange((before, after) -> partitions.setRestoring(after.tier().restoring()));
         images.onChange(restoreGate);
         images.onChange(reporter::changed);
         images.onChange(this::forgetDeleted);
+    }
+
+    private void onReplica(ReplicaEvent event, SetConfirmations confirmations) {
+        switch (event) {
+            case ReplicaEvent.Leads(var handle) -> led(handle);
+            case ReplicaEvent.Resigned(var handle) -> resigned(handle);
+            case ReplicaEvent.InSync(var handle) -> reporter.learned(handle);
+            case ReplicaEvent.SeeksLeader(var partition) -> replicas.seek(partition);
+            case ReplicaEvent.ConfirmsSet(var partition, var request, int attempt) ->
+                confirmations.confirms(partition, request, attempt);
+            case ReplicaEvent.Failed(var partition, var _) ->
+                leaderships.failed(partition.topicId(), partition.partition());
+            case ReplicaEvent.Follows _, ReplicaEvent.Repairs _ -> {}
+        }
     }
 
     private MissingReplicas missingReplicas(ControllerAccess access) {
@@ -434,7 +448,7 @@ final class NodeParts {
 
     private ControllerAccess controllerAccess() {
         return ControllerRelay.start(
-                system,
+                tree.metadata(),
                 new ControllerRelay.Parts(
                         controllers,
                         leaderships,

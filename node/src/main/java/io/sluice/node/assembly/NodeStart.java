@@ -4,7 +4,6 @@ package io.sluice.node.assembly;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
-import akka.actor.typed.javadsl.Behaviors;
 import io.sluice.actors.DispatcherNames;
 import io.sluice.actors.partition.PartitionHandle;
 import io.sluice.cluster.StartupException;
@@ -15,8 +14,11 @@ import io.sluice.cluster.metadata.MetadataImage.Endpoint;
 import io.sluice.cluster.metadata.MetadataReplayer;
 import io.sluice.cluster.sharding.EntityIds;
 import io.sluice.cluster.sharding.PartitionFolders;
+import io.sluice.cluster.sharding.ReplicaEvent;
 import io.sluice.cluster.system.AkkaConfig;
 import io.sluice.log.ErrorCode;
+import io.sluice.node.Guardian;
+import io.sluice.node.NodeFailure;
 import io.sluice.node.NodeOptions;
 import io.sluice.node.Restorer;
 import io.sluice.node.SluiceNode;
@@ -35,6 +37,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -85,15 +88,16 @@ public final class NodeStart {
      */
     public static SluiceNode open(NodeOptions options) {
         DataDirectory directory = null;
-        ActorSystem<Void> system = null;
+        ActorSystem<?> system = null;
         try {
             NodePorts ports = new NodePorts(options);
             directory = DataDirectory.open(
                     options.dataDirectory(), options.settings().nodeId());
             directory.protect(options.settings().security().kafkaAuthenticates());
             StartingVoters voters = StartingVoters.open(options.settings(), directory);
-            system = actorSystem(options, ports, new VoterSetup(voters.known()));
-            NodeParts parts = new NodeParts(options, directory, system, ports);
+            var tree = new CompletableFuture<Guardian.Tree>();
+            system = actorSystem(options, ports, new VoterSetup(voters.known()), tree::complete);
+            NodeParts parts = new NodeParts(options, directory, tree.join(), ports);
             RunningNode node = new RunningNode(
                     parts, (opened, replicas, clients) -> new NodeStart(opened, voters).run(replicas, clients));
             parts.services.open(
@@ -112,24 +116,24 @@ public final class NodeStart {
     }
 
     private CompletionStage<Void> run(SluiceNode.Address replicas, List<Endpoint> clients) {
-        ActorRef<MetadataReplayer.Command> replayer = parts.system.systemActorOf(
-                MetadataReplayer.create(
-                        parts.images, parts.batches, parts.snapshotting(), parts.options.levels(), this::unreadable),
-                "metadata-replayer",
-                DispatcherSelector.fromConfig(DispatcherNames.BACKGROUND));
-        parts.partitions.onLead(handle -> followMetadata(replayer, handle));
-        parts.partitions.onFollow(handle -> followMetadata(replayer, handle));
-        parts.partitions.onFailure((partition, reason) -> {
-            if (partition.topicId().equals(EntityIds.METADATA_TOPIC_ID)) {
-                fail("the cluster's metadata is offline: " + reason);
-            }
-        });
-        node.whenDowned().thenRun(() -> failed.completeExceptionally(StartupException.passing(DECLARED_DEAD)));
+        ActorRef<MetadataReplayer.Command> replayer = parts.tree
+                .metadata()
+                .spawnAndWait(
+                        MetadataReplayer.create(
+                                parts.images,
+                                parts.batches,
+                                parts.snapshotting(),
+                                parts.options.levels(),
+                                this::unreadable),
+                        "metadata-replayer",
+                        DispatcherSelector.fromConfig(DispatcherNames.BACKGROUND));
+        parts.partitions.subscribe(event -> watchMetadata(replayer, event));
+        node.whenDowned().thenRun(() -> failed.completeExceptionally(whyStopped()));
         parts.security.start();
         parts.router.tell(new ReplicaRouter.Listen(replicas.host(), replicas.port()));
         CompletableFuture<Void> ready = restore.prepare(parts.directory.clusterId())
                 .thenCompose(nothing -> ClusterJoin.enter(
-                        parts.system, parts.options.settings(), parts.directory, voters.hasMetadata()))
+                        parts.tree.membership(), parts.options.settings(), parts.directory, voters.hasMetadata()))
                 .thenRun(parts::startMetadata)
                 .thenCompose(nothing -> metadata(clients))
                 .thenCompose(nothing -> restore.finish(node::isStopping))
@@ -137,13 +141,29 @@ public final class NodeStart {
                 .toCompletableFuture();
         return CompletableFuture.anyOf(ready, failed)
                 .thenRun(node::started)
-                // Requests for groups must be retried until the sinks are known, so the node tries once before it
-                // reports.
+                // Requests for groups are refused until the sinks are known.
                 .thenCompose(_ -> parts.security.sinkGroups().loaded().<Void>handle((_, _) -> null))
                 .handle((nothing, failure) -> failure == null
                         ? CompletableFuture.<Void>completedFuture(null)
                         : node.stop().<Void>thenCompose(stopped -> CompletableFuture.failedFuture(cause(failure))))
                 .thenCompose(stage -> stage);
+    }
+
+    private StartupException whyStopped() {
+        return NodeFailure.describe(parts.system)
+                .map(StartupException::new)
+                .orElseGet(() -> StartupException.passing(DECLARED_DEAD));
+    }
+
+    private void watchMetadata(ActorRef<MetadataReplayer.Command> replayer, ReplicaEvent event) {
+        switch (event) {
+            case ReplicaEvent.Leads(var handle) -> followMetadata(replayer, handle);
+            case ReplicaEvent.Follows(var handle) -> followMetadata(replayer, handle);
+            case ReplicaEvent.Failed(var partition, var reason)
+            when partition.topicId().equals(EntityIds.METADATA_TOPIC_ID) ->
+                fail("the cluster's metadata is offline: " + reason);
+            default -> {}
+        }
     }
 
     private static void followMetadata(ActorRef<MetadataReplayer.Command> replayer, PartitionHandle handle) {
@@ -235,12 +255,13 @@ public final class NodeStart {
                 : new StartupException("could not start the node: " + cause.getMessage(), cause);
     }
 
-    private static ActorSystem<Void> actorSystem(NodeOptions options, NodePorts ports, VoterSetup voters)
+    private static ActorSystem<?> actorSystem(
+            NodeOptions options, NodePorts ports, VoterSetup voters, Consumer<Guardian.Tree> started)
             throws IOException {
         ClusterPort port = ClusterPort.bind(options);
         try {
-            ActorSystem<Void> system = ActorSystem.create(
-                    Behaviors.empty(),
+            ActorSystem<?> system = ActorSystem.create(
+                    Guardian.create(started),
                     "sluice",
                     ports.akkaSetup(
                                     AkkaConfig.of(
@@ -260,7 +281,7 @@ public final class NodeStart {
         }
     }
 
-    private static void undo(DataDirectory directory, ActorSystem<Void> system) {
+    private static void undo(DataDirectory directory, ActorSystem<?> system) {
         if (system != null) {
             system.terminate();
             system.getWhenTerminated().toCompletableFuture().join();

@@ -87,7 +87,6 @@ public final class ReplicaTransport implements ReplicaLink, ReplicaSource {
         fetches = transport.open(addresses(clusterId, catchUpBytesPerSecond), new Answers());
         leaderships.onChange(this::leaderChanged);
         peers.onGone(this::brokerGone);
-        partitions.onSeek(this::seek);
     }
 
     public void close() {
@@ -208,7 +207,7 @@ public final class ReplicaTransport implements ReplicaLink, ReplicaSource {
     // Who leads
 
     private void leaderChanged(UUID topicId, int partition, Leaderships.Leader leader) {
-        if (leader.broker() == peers.self() || partitions.replica(topicId, partition) == null) {
+        if (leader.broker() == peers.self() || !partitions.runs(topicId, partition)) {
             return;
         }
         if (leader.broker() >= 0) {
@@ -218,7 +217,7 @@ public final class ReplicaTransport implements ReplicaLink, ReplicaSource {
         }
     }
 
-    private void seek(TopicPartition partition) {
+    void seek(TopicPartition partition) {
         Leaderships.Leader leader = leaderships.leader(partition.topicId(), partition.partition());
         if (peers.isPresent(leader.broker())) {
             partitions.tell(
@@ -232,8 +231,7 @@ public final class ReplicaTransport implements ReplicaLink, ReplicaSource {
 
     private void brokerGone(int broker) {
         fetches.gone(broker);
-        PartitionCommand gone = new PartitionCommand.BrokerGone(broker);
-        partitions.allActors().forEach(replica -> replica.tell(gone));
+        partitions.tellAll(new PartitionCommand.BrokerGone(broker));
     }
 
     private ReplicaFetches.Peers addresses(Supplier<String> clusterId, LongSupplier catchUpBytesPerSecond) {

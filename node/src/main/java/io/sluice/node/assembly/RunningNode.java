@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.node.assembly;
 
-import akka.Done;
 import akka.actor.Address;
-import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorSystem;
 import akka.cluster.Cluster;
 import io.sluice.actors.BoundedExecutor;
@@ -33,9 +31,9 @@ import io.sluice.log.file.DiskReserve;
 import io.sluice.log.tier.Tier;
 import io.sluice.node.Exposure;
 import io.sluice.node.Health;
-import io.sluice.node.ListenerFailure;
 import io.sluice.node.MarkerWriter;
 import io.sluice.node.Node.Quorum;
+import io.sluice.node.NodeFailure;
 import io.sluice.node.SluiceNode;
 import io.sluice.node.directory.DiskSpace;
 import io.sluice.node.lag.Backlogs;
@@ -66,9 +64,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A node that runs. */
-public final class RunningNode implements SluiceNode {
+final class RunningNode implements SluiceNode {
     private static final Logger LOG = LoggerFactory.getLogger(RunningNode.class);
-    public static final long CLOSE_PARTITIONS_TIMEOUT_MS = 30_000;
+    static final long CLOSE_PARTITIONS_TIMEOUT_MS = 30_000;
     private static final Duration LAST_TASKS_TIMEOUT = Duration.ofSeconds(10);
 
     /** Takes an open node into its cluster. */
@@ -114,22 +112,19 @@ public final class RunningNode implements SluiceNode {
                 .whenCompleteAsync(
                         (_, _) -> release(),
                         Thread.ofPlatform().name("sluice-release").daemon()::start);
-        CoordinatedShutdown.get(parts.system)
-                .addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "partitions", this::stopByItself);
+        parts.tree.stopInOrder(this::beginStop, this::closePartitions);
     }
 
-    /** The actor system stops without having been asked to, for this node was declared dead or has lost a listener: what can be closed cleanly is. */
-    private CompletionStage<Done> stopByItself() {
-        if (!stopping.compareAndSet(false, true)) {
-            return CompletableFuture.completedFuture(Done.getInstance());
+    /** A node stops without having been asked to if it was declared dead, or if a part that it needs has failed. */
+    private void beginStop() {
+        if (stopping.compareAndSet(false, true)) {
+            LOG.error(
+                    "stopping this node: {}",
+                    NodeFailure.describe(parts.system).orElse("it was declared dead by the others"));
+            downed.complete(null);
         }
-        LOG.error(
-                "stopping this node: {}",
-                ListenerFailure.describe(parts.system).orElse("it was declared dead by the others"));
-        downed.complete(null);
         tasks.stop();
         parts.controllers.close();
-        return closePartitions().handle((done, slow) -> Done.getInstance());
     }
 
     @Override
@@ -437,20 +432,15 @@ public final class RunningNode implements SluiceNode {
 
     @Override
     public CompletionStage<Void> handOver() {
-        return parts.services.drain().thenCompose(drained -> new HandOver(parts).run());
+        // The actors of a node that has stopped by itself answer nothing.
+        return stopped.acceptEither(
+                parts.services.drain().thenCompose(_ -> stopping.get() ? stopped : new HandOver(parts).run()), _ -> {});
     }
 
     @Override
     public CompletionStage<Void> stop() {
         if (stopping.compareAndSet(false, true)) {
-            tasks.stop();
-            parts.controllers.close();
-            closePartitions().whenComplete((done, slow) -> {
-                if (slow != null) {
-                    LOG.warn("some partitions were not closed in time; they will be recovered at the next start");
-                }
-                parts.system.terminate();
-            });
+            parts.system.terminate();
         }
         return stopped;
     }
@@ -461,7 +451,11 @@ public final class RunningNode implements SluiceNode {
         return parts.partitions
                 .noneLeft()
                 .toCompletableFuture()
-                .orTimeout(CLOSE_PARTITIONS_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+                .orTimeout(CLOSE_PARTITIONS_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                .exceptionally(_ -> {
+                    LOG.warn("some partitions were not closed in time; they will be recovered at the next start");
+                    return null;
+                });
     }
 
     private void release() {

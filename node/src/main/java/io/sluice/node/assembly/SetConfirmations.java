@@ -9,7 +9,6 @@ import io.sluice.cluster.controller.ControllerRequest;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.PossibleLoss;
 import io.sluice.cluster.sharding.EntityIds;
-import io.sluice.cluster.sharding.LocalPartitions;
 import io.sluice.log.ErrorCode;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * Ends the elections of this node that have no trusted majority. The controller confirms the replica set, and records a
  * {@link PossibleLoss} unless the partition is new, was never written, or is being restored. Thread-safe.
  */
-final class SetConfirmations implements LocalPartitions.ConfirmListener {
+final class SetConfirmations {
     private static final Logger LOG = LoggerFactory.getLogger(SetConfirmations.class);
     private static final int TIMEOUT_MS = 10_000;
 
@@ -51,8 +50,7 @@ final class SetConfirmations implements LocalPartitions.ConfirmListener {
         }
     }
 
-    @Override
-    public void confirms(TopicPartition partition, ReplicaEffect.ConfirmSet request, int attempt) {
+    void confirms(TopicPartition partition, ReplicaEffect.ConfirmSet request, int attempt) {
         if (partition.topicId().equals(EntityIds.METADATA_TOPIC_ID)) {
             metadataReplica.confirmSet(request.epoch(), request.version());
             return;

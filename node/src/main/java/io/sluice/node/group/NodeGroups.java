@@ -68,7 +68,7 @@ public final class NodeGroups {
                 node.images()::image,
                 locator,
                 new RelayLink(
-                        node.system(),
+                        node.tree().services(),
                         "group",
                         node.peers(),
                         RelayLimits.ofGroups(settings),

@@ -8,7 +8,7 @@ import akka.remote.artery.ArteryTransport;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.sluice.cluster.StartupException;
-import io.sluice.node.ListenerFailure;
+import io.sluice.node.NodeFailure;
 import io.sluice.node.NodeOptions;
 import io.sluice.node.metrics.Meters;
 import java.io.IOException;
@@ -137,7 +137,7 @@ public final class ClusterPort implements AutoCloseable {
                 InetAddress.getLoopbackAddress(),
                 transport.bindAddress().address().getPort().orElseThrow());
         thread.setUncaughtExceptionHandler(
-                (ended, failure) -> new ListenerFailure("the cluster port", failure.toString()).stopNode(system));
+                (ended, failure) -> new NodeFailure("the cluster port", failure.toString()).stopNode(system));
         thread.setDaemon(true);
         thread.start();
         classic.registerOnTermination((Runnable) this::close);

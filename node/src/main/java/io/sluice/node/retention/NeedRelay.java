@@ -54,7 +54,12 @@ final class NeedRelay implements RelayedService<NeedRelay.Request, NeedRelay.Res
         this.relay = new RequestRelay<>(
                 this,
                 new RelayLink(
-                        context.system(), "retention", context.peers(), LIMITS, new RelayMeters(), Optional.empty()));
+                        context.tree().services(),
+                        "retention",
+                        context.peers(),
+                        LIMITS,
+                        new RelayMeters(),
+                        Optional.empty()));
     }
 
     /** The lowest need of each partition that has one. It fails unless every coordinator has answered. */

@@ -45,7 +45,13 @@ public final class NodeTransactions {
         Executor flusher = afterPartitions(system);
         RequestRelay<TransactionMarker, ErrorCode> markerRelay = new RequestRelay<>(
                 new MarkerService(markers),
-                new RelayLink(system, "marker", node.peers(), limits, markerRelayMeters, Optional.of(flusher)),
+                new RelayLink(
+                        node.tree().services(),
+                        "marker",
+                        node.peers(),
+                        limits,
+                        markerRelayMeters,
+                        Optional.of(flusher)),
                 linkRelays);
         this.linkRelays = linkRelays;
         this.markers = markers;
@@ -65,7 +71,8 @@ public final class NodeTransactions {
         this.access = new TransactionRelay(
                 coordinators,
                 locator,
-                new RelayLink(system, "transaction", node.peers(), limits, relayMeters, Optional.of(flusher)),
+                new RelayLink(
+                        node.tree().services(), "transaction", node.peers(), limits, relayMeters, Optional.of(flusher)),
                 linkRelays);
         this.enroller = new BatchingEnroller(
                 access, settings.booleanValue("transaction.partition.verification.enable"), flusher);

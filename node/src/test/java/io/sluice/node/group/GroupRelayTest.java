@@ -16,6 +16,7 @@ import io.sluice.cluster.membership.Leaderships;
 import io.sluice.cluster.membership.Peers;
 import io.sluice.cluster.membership.RelayMeters;
 import io.sluice.cluster.membership.ReplicaRouter;
+import io.sluice.cluster.membership.TestBranch;
 import io.sluice.cluster.membership.TestCluster;
 import io.sluice.cluster.metadata.ClusterImage;
 import io.sluice.cluster.metadata.InternalTopic;
@@ -59,14 +60,15 @@ class GroupRelayTest {
             Leaderships leaderships = new Leaderships();
             peers = new Peers(id);
             // With the same table, a late message from the other router would undo what the test puts there.
-            ReplicaRouter.start(cluster.system(id), peers, new Leaderships(), (from, key, message) -> {});
+            ReplicaRouter.start(
+                    TestBranch.of(cluster.system(id)), peers, new Leaderships(), (from, key, message) -> {});
             leaderships.led(OFFSETS, 0, 1, 1);
             access = new GroupRelay(
                     coordinators,
                     () -> image,
                     new CoordinatorLocator(InternalTopic.CONSUMER_OFFSETS, () -> IMAGE, leaderships, null),
                     new RelayLink(
-                            cluster.system(id),
+                            TestBranch.of(cluster.system(id)),
                             "group",
                             peers,
                             new RelayLimits(REQUESTS_MAX, MESSAGE_BYTES_MAX, "the limit"),

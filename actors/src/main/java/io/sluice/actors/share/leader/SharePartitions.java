@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.actors.share.leader;
 
-import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import io.sluice.actors.DispatcherNames;
 import io.sluice.actors.partition.PartitionHandle;
@@ -14,6 +13,7 @@ import io.sluice.actors.share.core.Demand;
 import io.sluice.actors.share.core.Holdings;
 import io.sluice.actors.share.core.Progress;
 import io.sluice.actors.share.state.StateRequest;
+import io.sluice.actors.tree.Branch;
 import io.sluice.log.ErrorCode;
 import java.util.List;
 import java.util.Map;
@@ -34,14 +34,13 @@ public final class SharePartitions {
     private final Map<ShareKey, ShareHandle> handles = new ConcurrentHashMap<>();
     private final AtomicLong started = new AtomicLong();
     private final AtomicBoolean limitReported = new AtomicBoolean();
-    private final ActorSystem<?> system;
+    private final Branch parent;
     private final BiFunction<UUID, Integer, PartitionHandle> leaders;
     private final ShareContext context;
 
     /** @param leaders finds a partition that this node leads, or returns null */
-    public SharePartitions(
-            ActorSystem<?> system, BiFunction<UUID, Integer, PartitionHandle> leaders, ShareContext context) {
-        this.system = system;
+    public SharePartitions(Branch parent, BiFunction<UUID, Integer, PartitionHandle> leaders, ShareContext context) {
+        this.parent = parent;
         this.leaders = leaders;
         this.context = context;
     }
@@ -129,15 +128,15 @@ public final class SharePartitions {
 
     private void start(ShareHandle handle) {
         Runnable unregister = () -> handles.remove(handle.key, handle);
-        try {
-            system.systemActorOf(
-                    SharePartition.create(handle, context, unregister),
-                    "share-" + handle.partition.partition() + "-" + started.incrementAndGet(),
-                    DispatcherSelector.fromConfig(DispatcherNames.PARTITION));
-        } catch (IllegalStateException stopping) {
-            unregister.run();
-            handle.close(ErrorCode.NOT_LEADER_OR_FOLLOWER, "The broker is stopping.");
-        }
+        var unused = parent.spawn(
+                        SharePartition.create(handle, context, unregister),
+                        "share-" + handle.partition.partition() + "-" + started.incrementAndGet(),
+                        DispatcherSelector.fromConfig(DispatcherNames.PARTITION))
+                .exceptionally(_ -> {
+                    unregister.run();
+                    handle.close(ErrorCode.NOT_LEADER_OR_FOLLOWER, "The broker is stopping.");
+                    return null;
+                });
     }
 
     private void refuse(ShareHandle handle) {

@@ -26,6 +26,7 @@ import io.sluice.actors.share.core.StateRange;
 import io.sluice.actors.share.state.MemoryStateLog;
 import io.sluice.actors.share.state.StateRequest;
 import io.sluice.actors.share.state.StateResponse;
+import io.sluice.actors.tree.Branch;
 import io.sluice.log.AppendOrigin;
 import io.sluice.log.ErrorCode;
 import io.sluice.log.LogConfig;
@@ -112,8 +113,8 @@ class SharePartitionTest {
                 task -> background.execute(task),
                 clock,
                 clock);
-        shares =
-                new SharePartitions(KIT.system(), (topic, index) -> Stubs.stub(PartitionHandle.class, leader), context);
+        shares = new SharePartitions(
+                branchOf(KIT), (topic, index) -> Stubs.stub(PartitionHandle.class, leader), context);
     }
 
     @AfterEach
@@ -305,7 +306,7 @@ class SharePartitionTest {
         List<CompletableFuture<ShareResponse>> pending;
         try {
             shares = new SharePartitions(
-                    broker.system(), (topic, index) -> Stubs.stub(PartitionHandle.class, leader), context);
+                    branchOf(broker), (topic, index) -> Stubs.stub(PartitionHandle.class, leader), context);
             acquire();
             beforeAnswer = request -> stateFailures.add(ErrorCode.NOT_COORDINATOR);
             var accepted = List.of(new Acknowledgement(0, 2, Acknowledgement.Type.ACCEPT));
@@ -339,7 +340,7 @@ class SharePartitionTest {
     @Test
     void aFormerLeaderDescribesNothing() {
         var terms = new ConcurrentLinkedQueue<>(List.of(Stubs.stub(PartitionHandle.class, leader)));
-        shares = new SharePartitions(KIT.system(), (topic, index) -> terms.poll(), context);
+        shares = new SharePartitions(branchOf(KIT), (topic, index) -> terms.poll(), context);
         beforeAnswer = request -> stateFailures.add(ErrorCode.NOT_COORDINATOR);
         shares.open(KEY);
         CompletableFuture<ShareResponse> whileLoading = submit(new ShareRequest.Describe(KEY));
@@ -354,7 +355,7 @@ class SharePartitionTest {
         Queue<Runnable> overtaking = new ConcurrentLinkedQueue<>();
         overtaking.add(() -> assertThat(acquire().ranges()).containsExactly(ALL));
         shares = new SharePartitions(
-                KIT.system(),
+                branchOf(KIT),
                 (topic, index) -> {
                     if (!overtaking.isEmpty()) {
                         overtaking.remove().run();
@@ -413,5 +414,9 @@ class SharePartitionTest {
 
     private synchronized StateResponse call(StateRequest request) {
         return state.call(request);
+    }
+
+    private static Branch branchOf(ActorTestKit kit) {
+        return new Branch(kit.system(), kit::spawn, Branch.OnFailure.STOP_CHILD, _ -> {});
     }
 }

@@ -43,7 +43,12 @@ final class CutCalls {
         relay = new RequestRelay<>(
                 new Relayed(server),
                 new RelayLink(
-                        context.system(), "backup-cut", context.peers(), LIMITS, new RelayMeters(), Optional.empty()));
+                        context.tree().services(),
+                        "backup-cut",
+                        context.peers(),
+                        LIMITS,
+                        new RelayMeters(),
+                        Optional.empty()));
     }
 
     /** Fails with a reason for users: a {@link TimeoutException} if the node is silent, else an {@link IOException}. */

@@ -102,6 +102,7 @@ record BackupNode(
         RelayLimits limits = new RelayLimits(REQUESTS_MAX, MESSAGE_BYTES_MAX, "limit");
         return new RequestRelay<>(
                 service,
-                new RelayLink(context.system(), name, context.peers(), limits, new RelayMeters(), Optional.empty()));
+                new RelayLink(
+                        context.tree().services(), name, context.peers(), limits, new RelayMeters(), Optional.empty()));
     }
 }

@@ -44,8 +44,9 @@ public final class Engine {
         return new Engine(
                 program,
                 status,
-                context.system()
-                        .systemActorOf(
+                context.tree()
+                        .services()
+                        .spawnAndWait(
                                 Supervisor.create(program, timing, data, status, context.steadyClock()),
                                 "engine-" + program.name(),
                                 DispatcherSelector.blocking()));

@@ -5,7 +5,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.Signal;
-import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -92,10 +91,7 @@ final class FeedActor extends AbstractOnMessageBehavior<FeedActor.Command> imple
 
     static Behavior<Command> create(
             Node node, ServiceContext context, NodeRoutes routes, MqttLimits limits, Shared shared) {
-        // A restart would lose all subscribers.
-        return Behaviors.supervise(
-                        Behaviors.<Command>setup(actor -> new FeedActor(actor, node, context, routes, limits, shared)))
-                .onFailure(SupervisorStrategy.resume());
+        return Behaviors.setup(actor -> new FeedActor(actor, node, context, routes, limits, shared));
     }
 
     @Override

@@ -132,8 +132,14 @@ public final class NodeFeed implements Feed {
     private void launch(Service.Scheduler ticks) {
         meters.register(context.meters(), table, chunks);
         FeedActor.Shared shared = new FeedActor.Shared(history, spans, table, positions, meters, loaded);
-        actor = context.system()
-                .systemActorOf(FeedActor.create(node, context, routes, limits, shared), "mqtt-feed", Props.empty());
+        var unused = context.tree()
+                .services()
+                .spawn(FeedActor.create(node, context, routes, limits, shared), "mqtt-feed", Props.empty())
+                .thenAccept(started -> run(started, ticks));
+    }
+
+    private void run(ActorRef<FeedActor.Command> started, Service.Scheduler ticks) {
+        actor = started;
         actor.tell(FeedActor.Wake.TICK);
         ticks.every(TICK_INTERVAL, () -> {
             actor.tell(FeedActor.Wake.TICK);

@@ -20,7 +20,7 @@ import io.sluice.http.server.HostRule;
 import io.sluice.mqtt.MqttLimits;
 import io.sluice.mqtt.connection.Connections;
 import io.sluice.mqtt.connection.Peer;
-import io.sluice.node.ListenerFailure;
+import io.sluice.node.NodeFailure;
 import io.sluice.node.SluiceNode;
 import io.sluice.node.metrics.Meters;
 import io.sluice.node.net.ServerHandshake;
@@ -146,7 +146,7 @@ final class MqttListener {
     private void watch(Future<?> end, String listener, String cause) {
         var unused = end.addListener(ended -> {
             if (!stopping) {
-                new ListenerFailure(listener, cause).stopNode(node.actorSystem());
+                new NodeFailure(listener, cause).stopNode(node.actorSystem());
             }
         });
     }

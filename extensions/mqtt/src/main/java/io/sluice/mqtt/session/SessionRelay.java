@@ -55,7 +55,7 @@ public final class SessionRelay implements SessionAccess, Clients {
         this.relay = new RequestRelay<>(
                 new Served(local),
                 new RelayLink(
-                        context.system(),
+                        context.tree().services(),
                         "mqtt-session",
                         context.peers(),
                         limits,

@@ -90,7 +90,7 @@ class NodeFeedIT {
         public Instance open(Node opened, ServiceContext given) {
             context = new ServiceContext(
                     given.options().withClock(() -> Instant.ofEpochMilli(NOW_MS.get())),
-                    given.system(),
+                    given.tree(),
                     given.peers(),
                     given.leaderships(),
                     given.images(),

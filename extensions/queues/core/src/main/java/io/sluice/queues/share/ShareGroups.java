@@ -121,7 +121,7 @@ public final class ShareGroups implements Service.Instance, ShareStates, QueueSe
         this.newQueues = new CreatedQueues(node, configs, starts);
         this.turns = new SuspectTurns(locator, link("share-turn"), clock);
         this.partitions = new SharePartitions(
-                context.system(),
+                context.tree().replicas(),
                 context.partitions()::leader,
                 new ShareContext(
                         limits(),
@@ -261,7 +261,7 @@ public final class ShareGroups implements Service.Instance, ShareStates, QueueSe
 
     private RelayLink link(String name) {
         RelayLimits limits = new RelayLimits(RelayLimits.ofGroups(settings).requests(), MESSAGE_BYTES, "limit");
-        return new RelayLink(context.system(), name, context.peers(), limits, relayMeters, Optional.empty());
+        return new RelayLink(context.tree().services(), name, context.peers(), limits, relayMeters, Optional.empty());
     }
 
     private ShareContext.Limits limits() {

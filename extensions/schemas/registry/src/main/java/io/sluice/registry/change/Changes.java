@@ -55,7 +55,7 @@ public final class Changes {
                 new CoordinatorService(new Coordinator(
                         Coordinator.Replica.of(node, context, follower), context.background(), limits, clock)),
                 new RelayLink(
-                        context.system(),
+                        context.tree().services(),
                         "schemas",
                         context.peers(),
                         relayLimits,
