@@ -13,11 +13,8 @@
   <name>Sluice scrubber</name>
   <description>The scrubber, which looks for damage in a node's logs, and its routes</description>
 
-  <properties>
-    <sluice.test.stores>store</sluice.test.stores>
-  </properties>
-
   <dependencies>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-http-api</artifactId></dependency>
+    <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-actor-testkit-typed_2.13</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -3,6 +3,7 @@ package io.sluice.scrub;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +25,9 @@ final class Pass {
     /** A reason stays until its replica advances, so that a retry does not pass for progress. */
     private final Map<Remainder, String> deferred = new LinkedHashMap<>();
 
+    /** A copy of {@link #deferred}, or null. Most steps change nothing in it. */
+    private Map<Remainder, String> published;
+
     private long retryMs = RETRY_FIRST_MS;
 
     Pass(ScrubState state) {
@@ -43,19 +47,26 @@ final class Pass {
     }
 
     void advance(Remainder rest) {
-        deferred.remove(queue.removeFirst());
+        if (deferred.remove(queue.removeFirst()) != null) {
+            published = null;
+        }
         if (!rest.isEmpty()) {
             queue.addFirst(rest);
         }
     }
 
     void defer(String reason) {
-        deferred.put(next(), reason);
+        if (!reason.equals(deferred.put(next(), reason))) {
+            published = null;
+        }
         later.add(queue.removeFirst());
     }
 
     Map<Remainder, String> deferred() {
-        return new LinkedHashMap<>(deferred);
+        if (published == null) {
+            published = Collections.unmodifiableMap(new LinkedHashMap<>(deferred));
+        }
+        return published;
     }
 
     long retryMs() {

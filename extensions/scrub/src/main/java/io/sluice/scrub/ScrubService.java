@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.scrub;
 
-import io.sluice.cluster.sharding.ReplicaEvent;
-import akka.Done;
-import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.Props;
 import io.sluice.actors.partition.PartitionCommand;
 import io.sluice.actors.partition.TopicPartition;
 import io.sluice.actors.repair.GiveUpResult;
@@ -13,6 +11,7 @@ import io.sluice.actors.repair.RepairEvent.Kind;
 import io.sluice.actors.repair.RepairStatus;
 import io.sluice.actors.repair.RepairStatus.State;
 import io.sluice.cluster.sharding.LocalPartitions;
+import io.sluice.cluster.sharding.ReplicaEvent;
 import io.sluice.node.Node;
 import io.sluice.node.Service;
 import io.sluice.node.ServiceContext;
@@ -29,8 +28,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -42,62 +41,55 @@ public final class ScrubService implements Service.Instance, DamagedRanges {
     /** The node has a timer with this interval already, so an idle scrubber never wakes it. */
     private static final Duration TICK = Duration.ofSeconds(5);
 
-    private static final long STOP_TIMEOUT_SECONDS = 5;
-
     private final int nodeId;
     private final Meters meters;
     private final LocalPartitions partitions;
     private final LocalLogs logs;
     private final DamageHistory history;
-    private final Scrubber scrubber;
+    private final InstantSource clock;
+    private final AtomicReference<Passes.Status> status;
+    private final LongAdder readBytes = new LongAdder();
+    private final ActorRef<Scrubber.Command> scrubber;
 
     private ScrubService(Node node, ServiceContext context) {
         BrokerSettings settings = node.settings();
-        InstantSource clock = context.options().clock();
+        this.clock = context.options().clock();
         Path file = context.options().dataDirectory().resolve("scrub-state");
         this.nodeId = node.id();
         this.meters = context.meters();
         this.partitions = context.partitions();
-        this.logs = new LocalLogs(nodeId, partitions, node::metadata);
+        this.logs = new LocalLogs(nodeId, partitions, node::metadata, context.background());
         this.history = new DamageHistory(clock);
-        this.scrubber = new Scrubber(
-                logs,
-                new Scrubber.Schedule(
-                        settings.longValue(INTERVAL), settings.longValue("sluice.scrub.bytes.per.second")),
-                clock,
-                ScrubState.read(file, clock.millis()),
-                state -> state.write(file),
-                ScrubService::startThread);
+        var schedule =
+                new Passes.Schedule(settings.longValue(INTERVAL), settings.longValue("sluice.scrub.bytes.per.second"));
+        var passes = new Passes(logs, schedule, clock, ScrubState.read(file, clock.millis()));
+        this.status = new AtomicReference<>(passes.status());
+        var parts =
+                new Scrubber.Parts(logs, clock, state -> state.write(file), context.background(), status, readBytes);
+        this.scrubber =
+                context.tree().services().spawnAndWait(Scrubber.create(passes, parts), "scrubber", Props.empty());
         partitions.subscribe(event -> {
             if (event instanceof ReplicaEvent.Repairs(var partition, var repair)) {
                 history.add(partition, repair);
             }
         });
-        // A node that stops by itself does not drain its services.
-        CoordinatedShutdown.get(context.system())
-                .addTask(
-                        CoordinatedShutdown.PhaseBeforeServiceUnbind(),
-                        "scrubber",
-                        () -> drain().thenApply(saved -> Done.getInstance()));
     }
 
-    private static void startThread(Runnable task) {
-        Thread thread = new Thread(task, "sluice-scrubber");
-        thread.setDaemon(true);
-        thread.start();
+    private ScrubReport.Progress progress() {
+        return status.get().at(clock.millis());
     }
 
     @Override
     public void started(Service.Scheduler scheduler) {
-        meters.counter("scrub.read.bytes", "bytes that the scrubber has checked", scrubber.readBytes);
+        meters.counter("scrub.read.bytes", "bytes that the scrubber has checked", readBytes);
         meters.gauge(
                 "scrub.age.seconds",
                 "time since the last complete check",
-                () -> scrubber.progress().ageSeconds());
+                () -> progress().ageSeconds());
         meters.gauge(
                 "scrub.overdue",
                 "1 if no check was completed for two intervals",
-                () -> scrubber.progress().overdue() ? 1 : 0);
+                () -> progress().overdue() ? 1 : 0);
         meters.counter("damage.found", "damaged ranges that were found", history.count(Kind.FOUND));
         meters.counter("damage.repaired", "damaged ranges that were repaired", history.count(Kind.REPAIRED));
         meters.counter("damage.given.up", "damaged ranges that were given up", history.count(Kind.GIVEN_UP));
@@ -109,22 +101,17 @@ public final class ScrubService implements Service.Instance, DamagedRanges {
                     "state",
                     ScrubReport.label(state));
         }
-        scheduler.every(TICK, scrubber::tick);
+        scheduler.every(TICK, () -> scrubber.tell(Scrubber.Tick.INSTANCE));
     }
 
-    /** The handover must not wait for a disk that hangs. */
-    @Override
-    public CompletionStage<Void> drain() {
-        return scrubber.stop().toCompletableFuture().completeOnTimeout(null, STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-    }
-
-    /** Checks all replicas from the beginning, and retries their repairs. Returns the time of the start. */
-    public long start(long bytesPerSecond) {
-        long startedMs = scrubber.begin(bytesPerSecond);
+    /** Checks all replicas from the beginning, and retries their repairs. The result is the time of the start. */
+    public CompletableFuture<Long> start(long bytesPerSecond) {
+        var started = new CompletableFuture<Long>();
+        scrubber.tell(new Scrubber.Begin(bytesPerSecond, started));
         for (TopicPartition replica : partitions.damaged().keySet()) {
             partitions.tell(replica.topicId(), replica.partition(), PartitionCommand.RepairNow.INSTANCE);
         }
-        return startedMs;
+        return started;
     }
 
     /** Gives up what the replica on this node cannot repair in {@code [from, to)}. */
@@ -145,12 +132,12 @@ public final class ScrubService implements Service.Instance, DamagedRanges {
 
     public ScrubReport report() {
         // In this order, a range that moves on meanwhile is never missed.
-        ScrubReport.Progress progress = scrubber.progress();
+        Passes.Status passes = status.get();
         Map<TopicPartition, RepairStatus> damaged = Map.copyOf(partitions.damaged());
         return new ScrubReport(
                 nodeId,
-                progress,
-                scrubber.deferred().entrySet().stream()
+                passes.at(clock.millis()),
+                passes.deferred().entrySet().stream()
                         .flatMap(entry -> unchecked(entry.getKey(), entry.getValue()).stream())
                         .limit(ScrubReport.LISTED_MAX)
                         .toList(),

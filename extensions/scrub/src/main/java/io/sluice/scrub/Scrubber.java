@@ -1,254 +1,224 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.sluice.scrub;
 
+import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.TimerScheduler;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the passes of one node at a limited rate. A pass blocks for days, so it has a thread of its own, which ends with
- * it. Thread-safe; the lock is never held while a file is used.
+ * The actor that runs the {@link Passes} of one node at a limited rate, one step after the other.
+ *
+ * <pre>
+ *            a pass has work              the rate is used up, or all replicas are deferred
+ *   idle  ------------------->  reading  -------------------------------------------------->  pausing
+ *         <-------------------           <--------------------------------------------------
+ *            the pass is complete         the time is over, or another pass has begun
+ * </pre>
  */
 final class Scrubber {
-    /** A node that has just started is busy, and one in a test does not live that long. */
-    static final long FIRST_DELAY_MS = 3_600_000;
-
     private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
     private static final long SAVE_INTERVAL_MS = 60_000;
+
     /** Waking up costs more than checking a small buffer. */
-    private static final long PAUSE_MIN_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final Duration PAUSE_MIN = Duration.ofMillis(100);
 
-    /** The replicas of a node. */
-    interface Logs {
-        List<Remainder> all();
-
-        long bytes();
-
-        /**
-         * Checks the first segment, and returns the rest when the replica knows the result.
-         *
-         * @param read is told of all bytes that are read, and may block or throw
-         */
-        Remainder check(Remainder replica, LongConsumer read) throws IOException;
-    }
-
-    /** @param intervalMs 0 if passes start only on request */
-    record Schedule(long intervalMs, long bytesPerSecond) {}
-
-    final LongAdder readBytes = new LongAdder();
-
-    private final Logs logs;
-    private final Schedule schedule;
-    private final InstantSource clock;
-    private final Consumer<ScrubState> store;
-    private final Executor threads;
-    private final long firstMs;
-    private final CompletableFuture<Void> ended = new CompletableFuture<>();
-    private Pass pass;
-    private long completedMs;
-    private long freeAtNs = System.nanoTime();
-    private boolean working;
-    private boolean stopped;
-
-    Scrubber(
-            Logs logs,
-            Schedule schedule,
-            InstantSource clock,
-            ScrubState saved,
-            Consumer<ScrubState> store,
-            Executor threads) {
-        this.logs = logs;
-        this.schedule = schedule;
-        this.clock = clock;
-        this.store = store;
-        this.threads = threads;
-        this.firstMs = saved.firstMs();
-        this.completedMs = saved.completedMs();
-        this.pass = new Pass(saved);
-    }
+    sealed interface Command {}
 
     /** Starts a pass that is due, or continues one that a restart has interrupted. */
-    synchronized void tick() {
-        if (!pass.isAdvancing() && isDue()) {
+    enum Tick implements Command {
+        INSTANCE
+    }
+
+    /** @param started gets the time of the start, when {@link Parts#status} shows the new pass */
+    record Begin(long bytesPerSecond, CompletableFuture<Long> started) implements Command {}
+
+    private record Stepped(Logs.Step step, Throwable failure) implements Command {}
+
+    private enum Resume implements Command {
+        INSTANCE
+    }
+
+    /**
+     * @param store writes the state to its file, on a thread of {@code disk}
+     * @param status is replaced after each change
+     */
+    record Parts(
+            Logs logs,
+            InstantSource clock,
+            Consumer<ScrubState> store,
+            Executor disk,
+            AtomicReference<Passes.Status> status,
+            LongAdder readBytes) {}
+
+    private final ActorContext<Command> context;
+    private final TimerScheduler<Command> timers;
+    private final Passes passes;
+    private final Parts parts;
+
+    /** Null between two segments. */
+    private Logs.Check check;
+
+    private CompletableFuture<Logs.Step> step = CompletableFuture.completedFuture(null);
+    private CompletableFuture<Void> saved = CompletableFuture.completedFuture(null);
+    private long savedMs;
+    private long freeAtNs = System.nanoTime();
+
+    private Scrubber(ActorContext<Command> context, TimerScheduler<Command> timers, Passes passes, Parts parts) {
+        this.context = context;
+        this.timers = timers;
+        this.passes = passes;
+        this.parts = parts;
+        this.savedMs = parts.clock().millis();
+    }
+
+    static Behavior<Command> create(Passes passes, Parts parts) {
+        return Behaviors.setup(
+                context -> Behaviors.withTimers(timers -> new Scrubber(context, timers, passes, parts).idle()));
+    }
+
+    private Behavior<Command> idle() {
+        return Behaviors.receive(Command.class)
+                .onAnyMessage(command -> {
+                    begins(command);
+                    return proceed();
+                })
+                .build();
+    }
+
+    private Behavior<Command> reading(Pass pass) {
+        return Behaviors.receive(Command.class)
+                .onMessage(Stepped.class, stepped -> pass.equals(passes.current()) ? onStep(stepped) : startOver())
+                .onAnyMessage(command -> {
+                    begins(command);
+                    return Behaviors.same();
+                })
+                .onSignal(PostStop.class, _ -> onStop())
+                .build();
+    }
+
+    private Behavior<Command> pausing(Duration time, Supplier<Behavior<Command>> then) {
+        timers.startSingleTimer(Resume.INSTANCE, time);
+        return Behaviors.receive(Command.class)
+                .onMessageEquals(Resume.INSTANCE, then::get)
+                .onAnyMessage(command -> begins(command) ? startOver() : Behaviors.same())
+                .onSignal(PostStop.class, _ -> onStop())
+                .build();
+    }
+
+    /** Begins a new pass if the command calls for one. */
+    private boolean begins(Command command) {
+        if (command instanceof Begin(long bytesPerSecond, var started)) {
+            begin(bytesPerSecond);
+            started.complete(passes.current().startedMs);
+            return true;
+        } else if (passes.isDue()) {
             begin(ScrubState.SCHEDULED);
-        } else {
-            launch();
+            return true;
         }
+        return false;
     }
 
-    /** A start in the future counts too, so that a clock that was once wrong does not end all checks. */
-    private boolean isDue() {
-        long intervalMs = schedule.intervalMs();
-        return intervalMs > 0
-                && (pass.startedMs == ScrubState.NEVER
-                        ? Math.abs(clock.millis() - firstMs) >= Math.min(intervalMs, FIRST_DELAY_MS)
-                        : Math.abs(clock.millis() - pass.startedMs) >= intervalMs);
-    }
-
-    private boolean hasWork() {
-        return !stopped
-                && !pass.isComplete()
-                && (schedule.intervalMs() > 0 || pass.bytesPerSecond != ScrubState.SCHEDULED);
-    }
-
-    /** Replaces the current pass, whose results may be days old. Returns the time of the start. */
-    synchronized long begin(long bytesPerSecond) {
-        pass = new Pass(
-                new ScrubState(firstMs, clock.millis(), completedMs, bytesPerSecond, 0, logs.bytes(), logs.all()));
+    private void begin(long bytesPerSecond) {
+        passes.begin(bytesPerSecond);
         freeAtNs = System.nanoTime();
-        notifyAll();
-        launch();
-        return pass.startedMs;
+        parts.status().set(passes.status());
+        save();
     }
 
-    private synchronized void launch() {
-        if (!working && hasWork()) {
-            threads.execute(this::work);
-            working = true;
+    private Behavior<Command> startOver() {
+        timers.cancel(Resume.INSTANCE);
+        endCheck();
+        return proceed();
+    }
+
+    private Behavior<Command> proceed() {
+        Pass pass = passes.current();
+        if (!passes.hasWork()) {
+            return idle();
+        } else if (!pass.hasNext()) {
+            return pausing(Duration.ofMillis(pass.retryMs()), () -> {
+                pass.retry();
+                return proceed();
+            });
+        }
+        if (check == null) {
+            check = parts.logs().check(pass.next());
+        }
+        step = CompletableFuture.completedFuture(check).thenCompose(Logs.Check::next);
+        context.pipeToSelf(step, Stepped::new);
+        return reading(pass);
+    }
+
+    private Behavior<Command> onStep(Stepped stepped) {
+        if (stepped.failure() == null) {
+            count(stepped.step());
+        } else {
+            endCheck();
+            passes.current().defer(reasonOf(stepped.failure()));
+        }
+        parts.status().set(passes.status());
+        if (passes.current().isComplete()) {
+            LOG.info("the scrubber has checked all replicas of this node ({} bytes)", passes.current().checkedBytes);
+            save();
+            return idle();
+        } else if (Math.abs(parts.clock().millis() - savedMs) >= SAVE_INTERVAL_MS) {
+            save();
+        }
+        Duration ahead = Duration.ofNanos(freeAtNs - System.nanoTime());
+        return ahead.compareTo(PAUSE_MIN) >= 0 ? pausing(ahead, this::proceed) : proceed();
+    }
+
+    private void count(Logs.Step done) {
+        parts.readBytes().add(done.bytes());
+        passes.current().checkedBytes += done.bytes();
+        freeAtNs = Math.max(freeAtNs, System.nanoTime()) + (long) (done.bytes() * 1e9 / passes.bytesPerSecond());
+        if (done.rest() != null) {
+            endCheck();
+            passes.advance(done.rest());
         }
     }
 
-    /** Completes when the position is saved. */
-    synchronized CompletionStage<Void> stop() {
-        stopped = true;
-        notifyAll();
-        if (!working) {
-            ended.complete(null);
+    private static String reasonOf(Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        if (cause instanceof IOException) {
+            return String.valueOf(cause.getMessage());
         }
-        return ended;
+        LOG.error("the check of a segment has failed, and will be repeated", cause);
+        return cause.toString();
     }
 
-    private void work() {
-        try {
-            Pass saved = null;
-            long savedMs = 0;
-            for (Pass current = current(); current != null; current = current()) {
-                if (current != saved || Math.abs(clock.millis() - savedMs) >= SAVE_INTERVAL_MS) {
-                    store.accept(state());
-                    saved = current;
-                    savedMs = clock.millis();
-                }
-                step(current);
-            }
-            store.accept(state());
-        } finally {
-            rest();
-        }
-        // A pass may have begun while the state was saved.
-        launch();
-    }
-
-    private synchronized Pass current() {
-        return hasWork() ? pass : null;
-    }
-
-    private synchronized void rest() {
-        working = false;
-        if (stopped) {
-            ended.complete(null);
+    private void endCheck() {
+        Logs.Check ended = check;
+        check = null;
+        if (ended != null) {
+            var unused = step.whenComplete((_, _) -> ended.close());
         }
     }
 
-    private void step(Pass current) {
-        try {
-            advance(current, logs.check(next(current), bytes -> pace(current, bytes)));
-        } catch (CancellationException replaced) {
-            LOG.debug("a check has ended early", replaced);
-        } catch (IOException failure) {
-            defer(current, String.valueOf(failure.getMessage()));
-        } catch (RuntimeException bug) {
-            LOG.error("the check of a segment has failed, and will be repeated", bug);
-            defer(current, bug.toString());
-        }
+    /** Each write waits for the one before it, so the file ends with the newest state. */
+    private void save() {
+        ScrubState state = passes.state();
+        savedMs = parts.clock().millis();
+        saved = saved.exceptionally(_ -> null).thenRunAsync(() -> parts.store().accept(state), parts.disk());
     }
 
-    private synchronized Remainder next(Pass current) {
-        if (!current.hasNext()) {
-            pause(current, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(current.retryMs()));
-            current.retry();
-        }
-        return current.next();
-    }
-
-    private synchronized void advance(Pass current, Remainder rest) {
-        current.advance(rest);
-        if (current.isComplete()) {
-            completedMs = clock.millis();
-            LOG.info("the scrubber has checked all replicas of this node ({} bytes)", current.checkedBytes);
-        }
-    }
-
-    private synchronized void defer(Pass current, String reason) {
-        current.defer(reason);
-    }
-
-    private synchronized void pace(Pass current, long bytes) {
-        requireCurrent(current);
-        readBytes.add(bytes);
-        current.checkedBytes += bytes;
-        long rate = current.bytesPerSecond == ScrubState.SCHEDULED ? schedule.bytesPerSecond() : current.bytesPerSecond;
-        long nowNs = System.nanoTime();
-        freeAtNs = Math.max(freeAtNs, nowNs) + (long) (bytes * 1e9 / rate);
-        if (freeAtNs - nowNs >= PAUSE_MIN_NS) {
-            pause(current, freeAtNs);
-        }
-    }
-
-    private synchronized void pause(Pass current, long untilNs) {
-        try {
-            while (untilNs - System.nanoTime() > 0) {
-                requireCurrent(current);
-                TimeUnit.NANOSECONDS.timedWait(this, untilNs - System.nanoTime());
-            }
-        } catch (InterruptedException e) {
-            // The flag stays cleared, because it would close a file that the log's readers share.
-            stopped = true;
-        }
-        requireCurrent(current);
-    }
-
-    private void requireCurrent(Pass current) {
-        if (stopped || current != pass) {
-            throw new CancellationException();
-        }
-    }
-
-    private synchronized ScrubState state() {
-        return new ScrubState(
-                firstMs,
-                pass.startedMs,
-                completedMs,
-                pass.bytesPerSecond,
-                pass.checkedBytes,
-                pass.totalBytes,
-                pass.remaining());
-    }
-
-    synchronized Map<Remainder, String> deferred() {
-        return pass.deferred();
-    }
-
-    synchronized ScrubReport.Progress progress() {
-        long ageMs = Math.max(0, clock.millis() - (completedMs == ScrubState.NEVER ? firstMs : completedMs));
-        return new ScrubReport.Progress(
-                hasWork() && pass.isAdvancing(),
-                pass.startedMs == ScrubState.NEVER ? null : pass.startedMs,
-                pass.checkedBytes,
-                Math.max(pass.totalBytes, pass.checkedBytes),
-                pass.size(),
-                completedMs == ScrubState.NEVER ? null : completedMs,
-                TimeUnit.MILLISECONDS.toSeconds(ageMs),
-                schedule.intervalMs() > 0 && ageMs / 2 > schedule.intervalMs());
+    private Behavior<Command> onStop() {
+        endCheck();
+        save();
+        return Behaviors.same();
     }
 }

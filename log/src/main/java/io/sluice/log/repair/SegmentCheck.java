@@ -56,13 +56,51 @@ public final class SegmentCheck {
         return extent.sizeBytes();
     }
 
-    /** @param throttle is told the size of each read. It may block, or throw to end the check */
+    /** @param throttle is told the size of each read. It may throw to end the check */
     public void run(LongConsumer throttle) throws IOException {
-        try (LogFile file = segment.openAgain()) {
-            findings = new Inspection(extent, epochs::epochAt).run(file, throttle);
-        } catch (OffsetOutOfRangeException gone) {
-            return;
+        try (Reading reading = new Reading(throttle)) {
+            reading.advance(Integer.MAX_VALUE);
         }
+    }
+
+    /** Runs the check in steps, for a caller that pauses between them. One thread may use it at a time. */
+    public final class Reading implements AutoCloseable {
+        private final Inspection inspection = new Inspection(extent, epochs::epochAt);
+        private final LongConsumer throttle;
+        private LogFile file;
+
+        /** @param throttle is told the size of each read */
+        public Reading(LongConsumer throttle) {
+            this.throttle = throttle;
+        }
+
+        /** Checks about so many bytes, and returns whether the check is complete. */
+        public boolean advance(int bytes) throws IOException {
+            try {
+                if (file == null) {
+                    file = segment.openAgain();
+                    inspection.begin(file, throttle);
+                }
+                if (!inspection.advance(bytes)) {
+                    return false;
+                }
+                findings = inspection.finish();
+            } catch (OffsetOutOfRangeException gone) {
+                return true;
+            }
+            checkOtherFiles();
+            return true;
+        }
+
+        @Override
+        public void close() throws IOException {
+            if (file != null) {
+                file.close();
+            }
+        }
+    }
+
+    private void checkOtherFiles() throws IOException {
         indexDamaged = complete && findings.holes().isEmpty() && !segment.hasStoredIndex();
         try {
             abortedDamaged = hasAborted && segment.aborted().read().endOffset() < extent.endOffset();

@@ -56,6 +56,7 @@ public final class Inspection {
     private long gaplessFrom = Long.MAX_VALUE;
     private int unexpectedGaps;
     private FileWindow window;
+    private int nextPosition;
 
     /** The last batch that counts; at first an empty one. */
     private Seen accepted;
@@ -113,22 +114,38 @@ public final class Inspection {
         return this;
     }
 
+    /** Reads the whole segment at once. See {@link #begin} for the parameters. */
+    public Findings run(LogFile file, LongConsumer throttle) throws IOException {
+        begin(file, throttle);
+        advance(Integer.MAX_VALUE);
+        return finish();
+    }
+
     /**
      * @param file null if it is missing
      * @param throttle is told the size of each read
      */
-    public Findings run(LogFile file, LongConsumer throttle) throws IOException {
+    public void begin(LogFile file, LongConsumer throttle) throws IOException {
         window = new FileWindow(
                 file, file == null ? 0 : (int) Math.min(size, file.size()), expected.sizeBytes(), throttle);
-        for (int position = 0; position < size; ) {
-            Fault fault = take(position, Verdict.UNKNOWN);
+    }
+
+    /** Goes on to the first batch after so many bytes, and returns whether the segment has ended. */
+    public boolean advance(int bytes) throws IOException {
+        for (long until = Math.min(size, (long) nextPosition + bytes); nextPosition < until; ) {
+            Fault fault = take(nextPosition, Verdict.UNKNOWN);
             if (fault == null) {
-                position = pending.end();
+                nextPosition = pending.end();
             } else {
                 skipped(fault);
-                position = resumeAfter(position, fault);
+                nextPosition = resumeAfter(nextPosition, fault);
             }
         }
+        return nextPosition >= size;
+    }
+
+    /** Call it once, when {@link #advance} has reached the end. */
+    public Findings finish() throws IOException {
         if (pending != null && pending.end() < size && pending.to() == offsetLimit) {
             reject(Fault.OFFSET); // A hole needs an offset, or nobody would repair it.
         }

@@ -44,7 +44,7 @@ class RestoredDataIT {
             ScrubService scrub = broker.broker().node().service(ScrubService.class);
             Long stored = scrub.report().check().completed();
             assertThat(stored).isNotNull();
-            scrub.start(Integer.MAX_VALUE);
+            scrub.start(Integer.MAX_VALUE).join();
             await("the scrub").until(() -> !stored.equals(scrub.report().check().completed()));
             assertThat(scrub.report().damage()).isEmpty();
             assertThat(scrub.report().resolved()).isEmpty();

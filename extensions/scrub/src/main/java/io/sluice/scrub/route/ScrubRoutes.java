@@ -106,8 +106,10 @@ final class ScrubRoutes implements Routes {
         Caller caller = exchange.caller();
         Map<Integer, Long> started = new ConcurrentSkipListMap<>();
         List<CompletableFuture<?>> starts = new ArrayList<>();
-        starts.add(CompletableFuture.runAsync(
-                () -> started.put(node.id(), node.service(ScrubService.class).start(rate)), http.blocking()));
+        starts.add(node.service(ScrubService.class)
+                .start(rate)
+                .orTimeout(START_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .thenAccept(startedMs -> started.put(node.id(), startedMs)));
         caller.changed("check all logs at " + rate + " bytes a second");
         HttpRequest request =
                 HttpRequest.POST(PATH).withEntity(ContentTypes.APPLICATION_JSON, Json.bytes(Map.of(RATE, rate)));
