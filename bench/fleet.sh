@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 # The whole of examples/fleet on one node, and the same job on Mosquitto, a bridge, Apache Kafka 4.4.0, Kafka Streams and Connect.
-# Prints one line of JSON for each interval and each result. README.md describes the parts.
+# Prints one line of JSON for each interval and each result. RESULTS.md describes the parts.
 # Usage: bench/fleet.sh [--what "steady stack"] [--brokers "sluice kafka"] [--trucks N] [--warmup S] [--seconds S] [--interval S]
 #                       [--per-connection N] [--segment BYTES] [--commit MS] [--out DIR]
 #   --what            steady: Sluice alone, for a long time; stack: both, and the ratios

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
-# MQTT on Sluice, and on Mosquitto where it can do the same. Prints one JSON line for each measurement. README.md describes the parts.
+# MQTT on Sluice, and on Mosquitto where it can do the same. Prints one JSON line for each measurement. RESULTS.md describes the parts.
 # Usage: bench/mqtt.sh [--what "cpu idle latency command kill fleet"] [--brokers "sluice mosquitto"] [--scale F] [--rate N] [--warmup S] [--seconds S] [--out DIR]
 #   --scale    multiplies the numbers of connections and records (1)
 #   --rate     messages a second in the part cpu (20000)

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
-# Sluice beside the machine's limit, Kafka, Redis, NATS and RabbitMQ. The servers of a part run at once and take turns. README.md describes the parts.
+# Sluice beside the machine's limit, Kafka, Redis, NATS and RabbitMQ. The servers of a part run at once and take turns. RESULTS.md describes the parts.
 # Usage: bench/peers.sh [--what "limit backlog latency queue replicas transactions"] [--warmup N] [--rounds N] [--scale S] [--against DIR] [--out DIR]
 #   --warmup   rounds that are not counted (3)
 #   --rounds   rounds that are counted (5)

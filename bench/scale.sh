@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
-# Sluice at ten times the usual size. Prints one JSON line for each measurement. README.md describes the parts.
+# Sluice at ten times the usual size. Prints one JSON line for each measurement. RESULTS.md describes the parts.
 # Usage: bench/scale.sh [--what "connections partitions replicas nodes heap"] [--sizes "1 10"] [--collectors "G1 Parallel"] [--out DIR]
 #   --sizes       multiples of 5,000 partitions on one node, and of 1,000 with three replicas
 #   --collectors  for heap, which needs 12 GB of memory

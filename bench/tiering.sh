@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
-# Tiered storage, side by side with Apache Kafka 4.4.0 where Kafka can take part. README.md describes the workloads.
+# Tiered storage, side by side with Apache Kafka 4.4.0 where Kafka can take part. RESULTS.md describes the workloads.
 # Usage: bench/tiering.sh [--what "folder latency disk replica objects outage untiered"] [--turns N] [--scale S] [--against DIR] [--out DIR]
 #   --what     default: all but outage and untiered
 #   --turns    how often each figure is measured; the brokers take turns (default 2). disk and outage run once

@@ -234,7 +234,7 @@ export interface Query<R = Record<string, any>> extends AsyncIterableIterator<Qu
   close(): void;
 }
 
-/** A live query or a lookup (docs/reference/sql-live.md). `parameters` has the value of each `:name` in the text. */
+/** A live query or a lookup (docs/reference/sql-queries.md). `parameters` has the value of each `:name` in the text. */
 export function query<R = Record<string, any>>(url: Nodes, sql: string, parameters?: Record<string, unknown>, options?: QueryOptions): Query<R>;
 /** The query that the grant contains. */
 export function query<R = Record<string, any>>(url: Nodes, options: Omit<QueryOptions, 'settings' | 'variables'> & { grant: GrantSource }): Query<R>;

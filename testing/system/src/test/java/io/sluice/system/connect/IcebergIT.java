@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** The plugin {@code iceberg} writes to S3, with its catalog in PostgreSQL, as docs/reference/connect-plugins.md shows. */
+/** The plugin {@code iceberg} writes to S3, with its catalog in PostgreSQL, as docs/reference/connect-worker.md shows. */
 @Tag("connect")
 @Tag("soak")
 class IcebergIT {
