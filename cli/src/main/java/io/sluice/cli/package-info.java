@@ -1,3 +1,3 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** The broker as people run it. */
+/** The program {@code sluice}, and the list of its commands. */
 package io.sluice.cli;

@@ -1,3 +1,3 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Authentication for all protocols: users, passwords, tokens, SASL mechanisms and the audit log. Start at {@link io.sluice.security.Security}. */
+/** Logins, rights and the audit log for all protocols. Start at {@link io.sluice.security.Security}. */
 package io.sluice.security;

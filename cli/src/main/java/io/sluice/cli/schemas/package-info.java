@@ -1,3 +1,3 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** {@code sluice schemas}, and the schemas for {@code produce} and {@code consume}. */
+/** {@code sluice schemas}. */
 package io.sluice.cli.schemas;

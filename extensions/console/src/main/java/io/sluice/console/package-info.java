@@ -1,3 +1,3 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** What browsers load from a node. */
+/** The routes that serve the pages of the console. */
 package io.sluice.console;

@@ -1,3 +1,3 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Authorization for all protocols, with Kafka's access control lists (ACLs). Start at {@link io.sluice.security.access.Access}. */
+/** Kafka's access control lists (ACLs), and their index. */
 package io.sluice.security.acl;
