@@ -68,6 +68,8 @@ class BrowserSqlIT {
 
     @Test
     @Order(2)
+    @Tag("soak")
+    @Tag("console")
     void aChangeInPostgresReachesThePageThroughConnectAndAJoin(@TempDir Path database) throws Exception {
         // Given
         Files.createSymbolicLink(
