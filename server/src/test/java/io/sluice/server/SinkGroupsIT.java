@@ -85,7 +85,7 @@ class SinkGroupsIT {
         startWithSink(() -> {
             var crashed = producer(engine(), CONNECT.transactionalId());
             crashed.beginTransaction();
-            crashed.send(new ProducerRecord<>(CONFIGS, "other", "{}"));
+            var unused = crashed.send(new ProducerRecord<>(CONFIGS, "other", "{}"));
             crashed.flush();
             crashed.close(Duration.ZERO);
         });

@@ -424,12 +424,7 @@ public final class PartitionLog implements AutoCloseable {
         startAt(deletion.logStartOffset());
         // A power loss may undo any of the deletions. Records must not come back without their marker.
         folder.writeLogStart(logStartOffset, true);
-        LOG.info(
-                "{}: deleted {} segments ({}); the log now starts at offset {}",
-                folder.path(),
-                deletion.segments(),
-                deletion.reason(),
-                logStartOffset);
+        LOG.info("{}: {}; the log now starts at offset {}", folder.path(), deletion.describe(), logStartOffset);
         writer.deleteOldest(deletion.segments());
     }
 

@@ -37,7 +37,11 @@ public final class RetentionPolicy {
      * @param logStartOffset the log start offset after it
      * @param reason why the last of them goes
      */
-    public record Deletion(int segments, boolean rollFirst, long logStartOffset, Reason reason) {}
+    public record Deletion(int segments, boolean rollFirst, long logStartOffset, Reason reason) {
+        public String describe() {
+            return "deleted " + segments + " segments (" + reason + ")";
+        }
+    }
 
     /**
      * What to delete now.

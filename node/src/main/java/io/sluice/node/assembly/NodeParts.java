@@ -191,20 +191,7 @@ final class NodeParts {
         ControllerAccess access = controllerAccess();
         this.controllerClient = new ControllerClient(access, images, leaderships, options.clock());
         this.replicas = new ReplicaTransport(partitions, peers, ports, leaderships, this::seekLeader, images::image);
-        this.context = new ServiceContext(
-                options,
-                tree,
-                peers,
-                leaderships,
-                images,
-                controllerClient,
-                partitions,
-                rules,
-                replicas::logs,
-                background,
-                controllers,
-                this::openTier,
-                restoreGate);
+        this.context = serviceContext();
         this.transactions = newTransactions();
         this.groups = new NodeGroups(
                 context,
@@ -233,6 +220,23 @@ final class NodeParts {
         this.leaderWaits = new LeaderWaits(leaderships, Duration.ofMillis(settings.leaderWaitMaxMs()));
         this.elections = new PreferredElections(leaderships, images::image, this::seekLeader);
         listen();
+    }
+
+    private ServiceContext serviceContext() {
+        return new ServiceContext(
+                options,
+                tree,
+                peers,
+                leaderships,
+                images,
+                controllerClient,
+                partitions,
+                rules,
+                replicas::logs,
+                background,
+                controllers,
+                this::openTier,
+                restoreGate);
     }
 
     private Tier openTier() {

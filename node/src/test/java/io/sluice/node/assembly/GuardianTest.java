@@ -34,10 +34,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A child of each branch fails in a running node. */
 class GuardianTest {
-    private static final Runnable BUG = () -> {
-        throw new IllegalStateException("a planted bug");
-    };
-
     private static final Service NEVER_DRAINED = (_, _) -> new Service.Instance() {
         @Override
         public CompletionStage<Void> drain() {
@@ -72,7 +68,7 @@ class GuardianTest {
         ActorRef<Runnable> child = childOf(branch);
         CompletionStage<Void> handOver = node.handOver();
 
-        child.tell(BUG);
+        child.tell(GuardianTest::fail);
 
         resultOf(node.whenStopped());
         resultOf(handOver);
@@ -86,8 +82,8 @@ class GuardianTest {
         ActorRef<Runnable> service = childOf("services");
         var next = new CompletableFuture<Void>();
 
-        childOf("replicas").tell(BUG);
-        service.tell(BUG);
+        childOf("replicas").tell(GuardianTest::fail);
+        service.tell(GuardianTest::fail);
         service.tell(() -> next.complete(null));
 
         resultOf(next);
@@ -118,6 +114,10 @@ class GuardianTest {
 
         assertThat(stopped).containsExactly("services", "replicas", "metadata", "membership");
         assertThatThrownBy(() -> childOf("services")).hasRootCauseMessage("the node is stopping");
+    }
+
+    private static void fail() {
+        throw new IllegalStateException("a planted bug");
     }
 
     /** An actor that runs its messages. */
