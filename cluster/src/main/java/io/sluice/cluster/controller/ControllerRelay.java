@@ -222,7 +222,13 @@ public final class ControllerRelay extends AbstractOnMessageBehavior<ControllerR
             return true;
         }
         if (one.bytes == null) {
-            one.bytes = ControllerCodec.encode(one.request);
+            try {
+                one.bytes = ControllerCodec.encode(one.request);
+            } catch (RuntimeException invalid) {
+                // Requests come from clients, and a failure of this actor stops the node.
+                one.refuse(ErrorCode.INVALID_REQUEST, "the request can't be sent to the controller: " + invalid);
+                return false;
+            }
         }
         if (one.bytes.length > Pieces.MESSAGE_BYTES_MAX) {
             parts.meters().tooLarge.increment();

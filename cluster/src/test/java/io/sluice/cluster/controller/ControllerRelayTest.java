@@ -15,6 +15,7 @@ import io.sluice.cluster.membership.RelayMeters;
 import io.sluice.cluster.membership.ReplicaRouter;
 import io.sluice.cluster.membership.TestBranch;
 import io.sluice.cluster.membership.TestCluster;
+import io.sluice.cluster.metadata.Controller;
 import io.sluice.cluster.metadata.Controller.NewTopic;
 import io.sluice.cluster.metadata.Controller.TopicResult;
 import io.sluice.log.ErrorCode;
@@ -110,6 +111,19 @@ class ControllerRelayTest {
         assertThat(one.asked)
                 .containsExactly(
                         new ControllerRequest.AllocateProducerIds(5), new ControllerRequest.AllocateProducerIds(6));
+    }
+
+    @Test
+    void aRequestThatCannotBeEncodedCostsOnlyItself() throws Exception {
+        one.leads(1, ControllerRelayTest::answer, two);
+        var broken = new Controller.ConfigChange(
+                Controller.ResourceType.TOPIC, "orders", false, List.of(new Controller.ConfigOp("key", null, "value")));
+
+        var answer = get(two.ask(new ControllerRequest.AlterConfigs(List.of(broken), false)));
+
+        assertThat(answer.value().getFirst().error()).isEqualTo(ErrorCode.INVALID_REQUEST);
+        assertThat(get(two.ask(new ControllerRequest.AllocateProducerIds(5))).value())
+                .isEqualTo(7L);
     }
 
     @Test
