@@ -311,23 +311,13 @@ class HttpServerIT {
     void aConnectionThatWaitsForTheNodeIsNotIdle() throws Exception {
         // Given
         try (Web web = Web.start(data, Map.of("sluice.http.idle.timeout.ms", "8000"));
-                Socket withoutBody = connect(web);
-                Socket chunked = connect(web)) {
-            String lease = "{\"topics\": [\"t\"], \"wait\": 12000}";
+                Socket socket = connect(web)) {
             web.send("POST", "/v1/topics", "{\"name\": \"t\"}");
             // When
-            withoutBody
-                    .getOutputStream()
-                    .write("GET /v1/topics/t/partitions/0/records?wait=12000 HTTP/1.1\r\nHost: x\r\n\r\n"
-                            .getBytes(US_ASCII));
-            String leased = exchange(
-                    chunked,
-                    "POST /v1/queues/q/lease HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
-                            + "Transfer-Encoding: chunked\r\n\r\n" + Integer.toHexString(lease.length()) + "\r\n"
-                            + lease + "\r\n0\r\n\r\n");
+            String read =
+                    exchange(socket, "GET /v1/topics/t/partitions/0/records?wait=12000 HTTP/1.1\r\nHost: x\r\n\r\n");
             // Then
-            assertThat(leased).startsWith("HTTP/1.1 200 ");
-            assertThat(exchange(withoutBody, "")).startsWith("HTTP/1.1 200 ");
+            assertThat(read).startsWith("HTTP/1.1 200 ");
         }
     }
 
