@@ -68,8 +68,6 @@ class BrowserSqlIT {
 
     @Test
     @Order(2)
-    @Tag("soak")
-    @Tag("console")
     void aChangeInPostgresReachesThePageThroughConnectAndAJoin(@TempDir Path database) throws Exception {
         // Given
         Files.createSymbolicLink(
