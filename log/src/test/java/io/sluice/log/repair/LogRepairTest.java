@@ -30,6 +30,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Most logs here have twelve batches of one record, four in a segment. The batches are larger than a page. */
 class LogRepairTest {
@@ -123,6 +125,26 @@ class LogRepairTest {
 
         assertThat(replica.log.recordCheck(check)).isFalse();
         assertThat(replica.scrub()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3})
+    void aCheckInStepsFindsWhatOneAtOnceFinds(int damagedBatch) throws IOException {
+        Replica replica = written();
+        replica.files.damage(segment(4), damagedBatch * BATCH_BYTES + 100);
+        SegmentCheck atOnce = replica.log.planCheck(4);
+        atOnce.run(bytes -> {});
+        SegmentCheck inSteps = replica.log.planCheck(4);
+        int pauses = 0;
+
+        try (SegmentCheck.Reading reading = inSteps.new Reading(bytes -> {})) {
+            while (!reading.advance(1)) {
+                pauses++;
+            }
+        }
+
+        assertThat(pauses).isGreaterThan(1);
+        assertThat(inSteps.damage()).hasSize(1).isEqualTo(atOnce.damage());
     }
 
     @Test
