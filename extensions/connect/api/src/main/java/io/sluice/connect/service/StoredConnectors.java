@@ -79,13 +79,16 @@ public final class StoredConnectors implements SinkGroups {
         }
         var next = new CompletableFuture<Void>();
         if (loading.compareAndSet(last, next)) {
-            catchUp().whenComplete((reached, failure) -> {
-                if (failure == null && reached) {
-                    next.complete(null);
-                } else {
-                    next.completeExceptionally(unreadable());
-                }
-            });
+            // An attempt that throws must end too, or no later one would begin.
+            var unused = CompletableFuture.completedFuture(null)
+                    .thenCompose(_ -> catchUp())
+                    .whenComplete((reached, failure) -> {
+                        if (failure == null && reached) {
+                            next.complete(null);
+                        } else {
+                            next.completeExceptionally(unreadable());
+                        }
+                    });
         }
         return loading.get();
     }
